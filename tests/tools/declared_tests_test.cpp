@@ -11,7 +11,7 @@ namespace ordeal::tools {
 namespace {
 
 std::string tests_in(const std::string& file, const std::string& source, bool is_pytest = false) {
-  return joined(declared_tests({{"/p/" + file, source}}, is_pytest), ",",
+  return joined(declared_tests({{"/p/" + file, source}}, is_pytest).tests, ",",
                 [](const TestPath& test) { return joined(test.suites, "/") + '/' + test.title; });
 }
 
@@ -36,6 +36,7 @@ TEST_CASE("a test of JavaScript is declared by constant titles") {
                  "describe('A', () => { it('b', f); describe(`C`, function () {\n"
                  "it(\n'd\\'s', () => { x(/[('\"]/, {a: {}}) }) }) }); dbTest('e', f)") ==
         "/e,A/b,A/C/d's");
+  CHECK(tests_in("a.js", "for (k of ks) f(k)\nif (a) g(() => { return 1 })\nit('a', f)") == "/a");
   CHECK(tests_in("a.jsx", "it('a', () => {\nshow(<p>Don't</p>);\nreturn 1\n});\nit('a', f)") ==
         "/a,/a");
   for (const char* source :
@@ -74,6 +75,8 @@ TEST_CASE("a test of Ruby is declared in each suite that includes it") {
   CHECK(tests_in("a.rb",
                  "module M\n  describe 'a' do\n    it 'b' do\n    end if no\n    it 'c'\n"
                  "    describe :d do\n      it 'e'\n    end unless yes\n") == "a/c");
+  CHECK(tests_in("a.rb", "describe 'a' do\nend if x\nend if y\ndescribe 'b' do\n  it 'c'") ==
+        "b/c");
   CHECK(tests_in("a.rb", "class Minitest::Test\nend\nclass A < Minitest::Test\n  def test_a\n") ==
         "A/test_a");
 }
@@ -108,6 +111,8 @@ TEST_CASE("a declared test has run only if the runner counts all declared tests"
                               "Tests:  1 passed, 1 total", "PASS b.js\nTests:  2 passed, 2 total"})
     CHECK_FALSE_MESSAGE(has_run(summary), summary);
   CHECK(has_run("PASS unit ./a.js\nTests:  2 passed, 2 total"));
+  project.files["/p/b.js"] = "// it.only('c', f)\nlimit.only(1)";
+  CHECK(has_run("  2 passing (1ms)"));
   project.files["/p/b.js"] = "it.only('c', f); it.only('d', f)";
   CHECK_FALSE(has_run("  2 passing (1ms)"));
 }

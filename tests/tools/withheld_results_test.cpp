@@ -187,6 +187,11 @@ TEST_CASE("the output of a test may separate its name from its result") {
       has_passed(test + "ok\nskipped 'no'\n" + totals + " (skipped=1)", {"test_a", "in m.A"}));
   CHECK(has_passed("  A\n{\n  id: 7\n}\n    ✔ keeps\n  1 passing (1s)\n", {"keeps", "in A"}));
   CHECK(has_passed("\nA\n  test_a     PASS (0.00s)\n", {"A#test_a"}));
+  CHECK_FALSE(
+      has_passed("A#test_0001_a = 0.00 s = S\nA#test_0002_a = 0.00 s = .", {"A#test_0001_a"}));
+  CHECK_FALSE(has_passed("A#test_500_a = 0.00 s = .", {"A#test_404_a"}));
+  CHECK(has_passed(" ✓ |node| a.js > x", {"|node| a.js > x"}));
+  CHECK_FALSE(read_test_output(" ✓ |web| a.js (1 test) 1ms").has_passed({"|node| a.js > x"}));
   CHECK(has_passed("--- PASS: TestLint/a.py (0s)", {"TestLint/a.py"}));
 }
 

@@ -29,6 +29,7 @@ struct Suite {
   Names tests = {};
   Names bases = {};                // The titles of the suites whose tests it inherits or includes.
   bool may_have_returned = false;  // The rest of its body is conditional.
+  bool has_focus = false;          // Only set for a file.
 };
 
 // Matches a string, or a constant or symbol of Ruby, in one group with three more inside it.
@@ -128,6 +129,13 @@ std::optional<Suite> read_statement(const std::string& text, SourceLanguage lang
   return suite;
 }
 
+bool is_focused(const std::string& text, SourceLanguage language) {
+  static const LogPattern only("(^|[ (])(it|test|specify|describe|context|suite)\\.only[.(]"),
+      focus("^focus( +(def|it|test) | *$)");  // The gem minitest-focus.
+  if (language == SourceLanguage::ruby) return text.starts_with("focus") && focus.match(text);
+  return text.find(".only") != text.npos && only.match(text);
+}
+
 // A statement whose body is being read.
 struct OpenStatement {
   std::size_t depth;
@@ -140,7 +148,7 @@ struct OpenStatement {
 
 void add_suites(const std::string& path, const std::string& source, std::vector<Suite>& suites) {
   static const LogPattern early_return("^(if ?\\(.*\\) *|else )?(return|next)( |$)"),
-      control("^(if|els(e|if)|unless|try|catch|begin|rescue)([ (]|$)"),
+      control("^(if|els(e|if)|unless|try|catch|begin|rescue)([ (]|$)"), callback("=>|function"),
       modifier("^(end|}) +(if|unless) ");
   constexpr std::size_t kHeadBytesMax = 1'000;  // The rest of a statement is data.
   const SourceLanguage language = path.ends_with(".py")   ? SourceLanguage::python
@@ -152,16 +160,18 @@ void add_suites(const std::string& path, const std::string& source, std::vector<
     std::optional<OpenStatement> previous;
     for (; open.size() > 1 && open.back().depth >= depth; open.pop_back()) previous = open.back();
     const std::optional<std::size_t> parent = open.back().suite, caller = open.back().caller;
-    open.push_back({depth, {}, {}, suites.size(), parent ? suites[*parent].tests.size() : 0});
-    if (!caller || suites[*caller].may_have_returned) continue;
     const std::string head = text.substr(0, kHeadBytesMax);
-    suites[*caller].may_have_returned = early_return.match(head).has_value();
-    if (control.match(head)) open.back().caller = caller;
-    if (!parent) continue;
-    if (previous && modifier.match(head)) {  // The previous statement is conditional.
+    if (parent && previous && modifier.match(head)) {  // The previous statement is conditional.
       suites[*parent].tests.resize(previous->test_count);
       suites.erase(suites.begin() + std::ptrdiff_t(previous->suite_count), suites.end());
-    } else if (std::optional<Suite> suite = read_statement(head, language, suites[*parent])) {
+    }
+    open.push_back({depth, {}, {}, suites.size(), parent ? suites[*parent].tests.size() : 0});
+    suites[*open.front().suite].has_focus |= is_focused(head, language);
+    if (!caller || suites[*caller].may_have_returned) continue;
+    suites[*caller].may_have_returned = early_return.match(head).has_value();
+    if (control.match(head) && !callback.match(head)) open.back().caller = caller;
+    if (!parent) continue;
+    if (std::optional<Suite> suite = read_statement(head, language, suites[*parent])) {
       open.back().suite = open.back().caller = suites.size();
       suites.push_back(std::move(*suite));
     }
@@ -210,8 +220,7 @@ Names tests_of(const Suite& suite, const BaseIndex& index, bool is_pytest) {
 
 }  // namespace
 
-std::vector<TestPath> declared_tests(const std::map<std::string, std::string>& sources,
-                                     bool is_pytest) {
+DeclaredTests declared_tests(const std::map<std::string, std::string>& sources, bool is_pytest) {
   std::vector<Suite> suites;
   for (const auto& [path, source] : sources) add_suites(path, source, suites);
   BaseIndex index;
@@ -220,12 +229,12 @@ std::vector<TestPath> declared_tests(const std::map<std::string, std::string>& s
     if (suite.kind == Suite::Kind::type || suite.kind == Suite::Kind::module)
       index[last_component(suite.titles.back())].push_back(&suite);
   }
-  std::vector<TestPath> tests;
+  DeclaredTests declared{.has_focus = std::ranges::any_of(suites, &Suite::has_focus)};
   for (const Suite& suite : suites) {
     for (const std::string& title : tests_of(suite, index, is_pytest))
-      tests.push_back({suite.path, suite.titles, title});
+      declared.tests.push_back({suite.path, suite.titles, title});
   }
-  return tests;
+  return declared;
 }
 
 }  // namespace ordeal::tools

@@ -11,9 +11,13 @@
 
 namespace ordeal::tools {
 
+struct DeclaredTests {
+  std::vector<TestPath> tests = {};
+  bool has_focus = false;  ///< A call such as it.only() excludes other tests without notice.
+};
+
 /// Returns the tests of `sources`, which maps absolute paths to contents. An inherited or shared
 /// test is listed for each suite that runs it. `is_pytest` adds Python's tests outside a TestCase.
-std::vector<TestPath> declared_tests(const std::map<std::string, std::string>& sources,
-                                     bool is_pytest);
+DeclaredTests declared_tests(const std::map<std::string, std::string>& sources, bool is_pytest);
 
 }  // namespace ordeal::tools

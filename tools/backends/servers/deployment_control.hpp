@@ -45,7 +45,7 @@ class DeploymentControl {
   /// Has the group of the test runner; see with_test_runner().
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
-  /// Sets ClusterResult::guarded_tests.
+  /// Raises ClusterResult::guarded_tests to `count`.
   virtual void report_guarded_tests(std::uint64_t count) = 0;
 
   // Readiness

@@ -1,6 +1,7 @@
 #pragma once
 // Holds what the servers, the clients and the properties of one run share.
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <map>
@@ -57,7 +58,9 @@ class DeploymentState final : public DeploymentControl {
   /// tools/core/cli/child_modes.hpp, up to ISOLATION. The twin's client is that of twin_program().
   const Deployment& deployment() const override { return deployment_; }
   const ExpectedFailures& failures() const override { return failures_; }
-  void report_guarded_tests(std::uint64_t count) override { guarded_tests_ = count; }
+  void report_guarded_tests(std::uint64_t count) override {
+    guarded_tests_ = std::max(guarded_tests_, count);
+  }
   std::uint64_t guarded_tests() const { return guarded_tests_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }

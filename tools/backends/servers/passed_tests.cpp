@@ -15,13 +15,13 @@ namespace ordeal::tools {
 namespace {
 
 using Lines = std::vector<std::string>;
-constexpr auto kPassed = ReportedTest::Result::passed;
+constexpr auto kPassed = ReportedTest::Result::passed, kSkipped = ReportedTest::Result::skipped;
 
 // Returns true if the runner has left out a test, or has ended its session early.
 bool has_skips(const Lines& lines) {
   static const LogPattern skips(
       "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed|todo,|todo \\()|"
-      "expected failures=|^!!+ .* !!+$|"
+      "expected failures=|^!{10,} |^!+ .*(Exit|Interrupt|stopping after)|"
       "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
       "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,");
   return has_match(lines, skips);
@@ -45,39 +45,45 @@ std::optional<TestScope> dependent_tests(const TestScope& failure) {
 }
 
 // A test's own output may separate its name from its result, or precede that on its line.
-void add_unittest_passes(const Lines& lines, std::vector<ReportedTest>& passes) {
-  static const LogPattern start("^([^ ]+) \\(([^ )]*)\\)"),
-      outcome(
-          "(^|\\.\\.\\. )ok$|(skipped ['\"].*|expected failure|unexpected success|FAIL|ERROR)$");
-  std::vector<std::pair<ReportedTest, bool>> begun;  // Since the last summary; true if it is ok.
+void add_unittest_results(const Lines& lines, std::vector<ReportedTest>& results) {
+  static const LogPattern start("^([^ ]+) \\(([^ )]*)\\)"), count("^Ran [0-9]+ tests? in "),
+      pass("(^|\\.\\.\\. )ok$"), skip("(skipped ['\"].*|expected failure)$");
+  std::vector<ReportedTest>
+      begun;  // Since the last summary. Without a result, they count as failed.
   const auto end_run = [&](bool are_all_ok) {
-    for (const auto& [test, is_ok] : std::exchange(begun, {})) {
-      if (is_ok || are_all_ok) passes.push_back(test);
+    for (ReportedTest& test : std::exchange(begun, {})) {
+      if (are_all_ok) test.result = kPassed;
+      if (test.result == kPassed) results.push_back(test);
     }
   };
   bool follows_count = false;
   for (const std::string& line : lines) {
     const Lines parts = start.groups(line);
     if (!parts.empty() && (line.find(") ... ") != line.npos || line.starts_with("test")))
-      begun.emplace_back(unittest_case(parts[1], parts[2]), false);
-    if (std::exchange(follows_count, line.starts_with("Ran "))) end_run(line == "OK");
-    if (!begun.empty() && outcome.match(line)) begun.back().second = line.ends_with("ok");
+      begun.push_back(unittest_case(parts[1], parts[2]));
+    if (std::exchange(follows_count, count.match(line).has_value())) end_run(line == "OK");
+    if (begun.empty() || begun.back().result == kSkipped) continue;
+    if (pass.match(line)) begun.back().result = kPassed;
+    if (skip.match(line)) begun.back().result = kSkipped;
   }
   end_run(false);
 }
 
-void add_minitest_passes(const Lines& lines, std::vector<ReportedTest>& passes) {
-  static const LogPattern start("^([^ ].*#test_.*) = "), outcome("[0-9.]+ s = [.FES]$");
+void add_minitest_results(const Lines& lines, std::vector<ReportedTest>& results) {
+  static const LogPattern start("^([^ ].*#test_.*) = "), outcome("[0-9] s = ([.FES])$");
   std::optional<std::string> running;
   for (const std::string& line : lines) {
-    if (const auto name = start.match(outcome.replace_all(line, ""))) running = name;
-    if (running && line.ends_with(" s = .")) passes.push_back({*running});
-    if (outcome.match(line)) running.reset();
+    const std::optional<std::string> mark = outcome.match(line);
+    if (const auto name = start.match(line.substr(0, mark ? line.rfind(" s = ") : line.npos)))
+      running = name;
+    if (running && (mark == "." || mark == "S"))
+      results.push_back({*running, "", mark == "." ? kPassed : kSkipped});
+    if (mark) running.reset();
   }
 }
 
-// Returns the tests that the verbose text of a runner lists as passed.
-std::vector<ReportedTest> passes_in_text(const Lines& lines) {
+// Returns the tests that the verbose text of a runner lists as passed, and Minitest's skipped ones.
+std::vector<ReportedTest> results_in_text(const Lines& lines) {
   static const LogPattern duration(" \\(?[0-9]+ ?ms\\)?$"), vitest_file("✓ .*\\([0-9]+ tests?[ )]");
   static const LogPattern patterns[] = {LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
                                         LogPattern("^(.+::.+) PASSED"),             // pytest
@@ -85,23 +91,23 @@ std::vector<ReportedTest> passes_in_text(const Lines& lines) {
                                         LogPattern("^ *✓ (.+)$"),   // Jest and Vitest
                                         LogPattern("^ *✔ (.+)$")};  // Mocha
   if (has_match(lines, vitest_file)) return {};  // This reporter lists only the slow tests.
-  std::vector<ReportedTest> passes;
-  add_unittest_passes(lines, passes);
-  add_minitest_passes(lines, passes);
+  std::vector<ReportedTest> results;
+  add_unittest_results(lines, results);
+  add_minitest_results(lines, results);
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns) {
       if (const auto name = pattern.match(duration.replace_all(line, "")))
-        passes.push_back({*name});
+        results.push_back({*name, "", kPassed});
     }
   }
-  return passes;
+  return results;
 }
 
 // Returns true if `test` is the one with the name and the suite of `scope`. The text of a runner
 // has the file and the class in the name, whereas its report has them in the suite.
 bool is_same_test(const TestScope& scope, const ReportedTest& test) {
   static const LogPattern separator("(\\.py)?(::|$)|/| > | › ");
-  if (stable_name(scope.name) == stable_name(test.name))
+  if (without_spec_ordinal(scope.name) == without_spec_ordinal(test.name))
     return scope.suite.empty() || scope.suite == test.suite;
   if (is_name_of(test.name, scope.name)) return scope.suite.empty();
   const auto dotted = [](const ReportedTest& each) {
@@ -149,8 +155,29 @@ std::optional<bool> is_listed_as_passed(const TestOutput& output, const TestScop
   if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return verdict;
   // A file that cannot run is in `failed`.
   if (std::ranges::count(lines, scope.name, javascript_file) != 0) return true;
-  const std::vector<ReportedTest> passes = passes_in_text(lines);
-  return passes.empty() ? std::nullopt : std::optional(std::ranges::any_of(passes, is_in_scope));
+  const std::vector<ReportedTest> results = results_in_text(lines);
+  if (results.empty()) return std::nullopt;
+  return has_passed_in_cases(results, scope, find).value_or(false);
+}
+
+// Node.js names a file only if it fails, and does not list the tests by their files.
+bool has_node_file_passed(const TestOutput& output, const std::string& name,
+                          const TestFinder& find) {
+  static const LogPattern file("^/(.*\\.[cm]?[jt]s)$");
+  const std::optional<std::string> path = file.match(name);
+  bool has_pass = false;
+  for (const ReportedTest& test : output.cases) {
+    if (!path || !find({test.name, *path, true}, TestEvidence::declared)) continue;
+    if (test.result != kPassed) return false;
+    has_pass = true;
+  }
+  return has_pass && output.failed.empty() && !output.is_incomplete;
+}
+
+// Vitest may run a file in several projects, and begins its names with "|PROJECT| FILE > ".
+bool has_left_project(const std::string& name, const Lines& lines) {
+  return name.starts_with('|') &&
+         std::ranges::count(lines, name.substr(0, name.find(" > ")), javascript_file) == 0;
 }
 
 }  // namespace
@@ -159,17 +186,13 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
                             const TestFinder& find) const {
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
-  static const LogPattern node_file("^/.*\\.[cm]?[jt]s$");
   const TestScope own{wanted.subject, suite_of(wanted)};
   const std::optional<TestScope> dependents = dependent_tests(own);
-  if (has_match(lines, unexpected_pass)) return false;
+  if (has_match(lines, unexpected_pass) || has_left_project(own.name, lines)) return false;
   // The name of a test may resemble that of a file.
   if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
   if (dependents && !failed.empty()) return false;
-  // Node.js names a file only if it fails, and does not list the tests by their files.
-  if (node_file.match(own.name) && failed.empty() &&
-      find({"", own.name.substr(1), true}, TestEvidence::declared))
-    return true;
+  if (has_node_file_passed(*this, own.name, find)) return true;
   const TestScope scope = dependents.value_or(own);
   if (const auto verdict = is_listed_as_passed(*this, scope, find)) return *verdict;
   const auto is_plain_failure = [&](const ReportedTest& test) {
@@ -194,7 +217,7 @@ std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted) c
     if (is_namesake(test)) failures.emplace(test.suite, test.name);
   }
   const auto passes = std::max(std::ranges::count_if(cases, is_pass),
-                               std::ranges::count_if(passes_in_text(lines), is_namesake));
+                               std::ranges::count_if(results_in_text(lines), is_pass));
   const std::size_t in_outline = count_passes_in_outline(*this, {wanted.subject, suite_of(wanted)});
   return failures.size() + (in_outline > 0 ? in_outline : static_cast<std::size_t>(passes));
 }

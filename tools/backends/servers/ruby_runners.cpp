@@ -10,7 +10,7 @@ namespace ordeal::tools {
 void read_minitest(std::string_view text, TestReport& report) {
   static const LogPattern heading("^ *([0-9]+\\) )?(Failure|Error|Skipped):$"),
       entry("^([^ ].*#test_.*[^:]):?$"), located("^[A-Z][^ #]*#test_.* \\[.*]:$"),
-      spec_entry("^  (test_.*[^ ]) +(FAIL|ERROR|PASS) \\([0-9.]+s\\)$"),
+      spec_entry("^  (test_.*[^ ]) +(FAIL|ERROR|PASS|SKIP) \\([0-9.]+s\\)$"),
       progress_entry("(^|\r) ?(FAIL|ERROR) ([^ ].*#test_.*) \\([0-9.]+s\\)$");
   std::string next_kind, current_suite;
   bool follows_empty_line = false;
@@ -31,6 +31,7 @@ void read_minitest(std::string_view text, TestReport& report) {
     } else if (const auto test = spec_entry.groups(line); !test.empty()) {
       report.cases.push_back({current_suite + '#' + test[1]});
       if (test[2] == "PASS") report.cases.back().result = ReportedTest::Result::passed;
+      if (test[2] == "SKIP") report.cases.back().result = ReportedTest::Result::skipped;
     } else if (const auto parts = progress_entry.groups(line); !parts.empty()) {
       report.cases.push_back({parts[3]});
     }

@@ -10,7 +10,7 @@
 namespace ordeal::tools {
 
 /// Adds the failures and errors of Minitest, named "CLASS#METHOD", also in the formats of the gem
-/// minitest-reporters, and the passed tests of its SpecReporter.
+/// minitest-reporters, and the other tests of its SpecReporter.
 void read_minitest(std::string_view text, TestReport& report);
 
 /// Returns true if RSpec has applied a filter, whose excluded examples it does not count.

@@ -158,7 +158,8 @@ UnsummarizedFailures RunnerProgress::failures() const {
   for (const auto& [id, process] : running_) {
     UnsummarizedFailures own = process.failures();
     const auto is_verbose = [&environment = process.program.environment](const RunnerSpec* spec) {
-      return std::ranges::count(environment, spec->verbose_variable) != 0;
+      return !spec->verbose_variable.empty() &&
+             std::ranges::count(environment, spec->verbose_variable) != 0;
     };
     if (std::ranges::any_of(process.specs, is_verbose)) add(own, {std::exchange(own.tap, {})});
     own.may_withhold_failure = withholds_results(process);

@@ -8,6 +8,18 @@
 namespace ordeal::tools {
 namespace {
 
+// Returns true for "else", and for a head such as "if (a)" that no statement follows yet.
+bool is_bare_head(const std::string& text) {
+  static const LogPattern head("^(else *$|(else +)?(if|for) *\\()");
+  if (!head.match(text.substr(0, 20))) return false;
+  std::size_t end = text.find('(');
+  for (int open = 0; end < text.size(); ++end) {
+    open += int{text[end] == '('} - int{text[end] == ')'};
+    if (open == 0) break;
+  }
+  return end >= text.find_last_not_of(' ');
+}
+
 class StatementSplitter {
  public:
   StatementSplitter(std::string_view source, SourceLanguage language)
@@ -41,8 +53,8 @@ class StatementSplitter {
   }
   // In JavaScript, the next line may be an operand, or a conditional statement without braces.
   bool is_continued() const {
-    static const LogPattern head("^(if|else|for|while)([ (]|$)|[&|?:] *$");
-    return is_in_expression() || (is_javascript() && head.match(text_));
+    if (is_in_expression() || !is_javascript()) return is_in_expression();
+    return std::string_view("&|?:").find(last_character()) != text_.npos || is_bare_head(text_);
   }
   bool begins_regex() const {
     return rest_.front() == '/' &&

@@ -167,7 +167,9 @@ std::string without_colors(std::string line) {
 
 std::string without_json_escapes(const std::string& text) {
   const auto value = nlohmann::json::parse('"' + text + '"', nullptr, false);
-  return value.is_string() ? value.get<std::string>() : text;
+  if (!value.is_string()) return text;
+  const auto& decoded = value.get_ref<const std::string&>();
+  return std::ranges::any_of(decoded, [](char c) { return c >= 0 && c < ' '; }) ? text : decoded;
 }
 
 std::vector<std::string> visible_lines(std::string_view text) {

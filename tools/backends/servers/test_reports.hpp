@@ -54,7 +54,8 @@ bool is_report_name(const std::string& path);
 /// Removes the escape sequences of a terminal, and a final carriage return.
 std::string without_colors(std::string line);
 
-/// Decodes the contents of a JSON string. Returns `text` itself if they are invalid.
+/// Decodes the contents of a JSON string. Returns `text` itself if they are invalid, or have a
+/// control character.
 std::string without_json_escapes(const std::string& text);
 
 /// Returns the lines of `text` that are not empty, without colors.

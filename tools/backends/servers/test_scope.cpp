@@ -33,9 +33,11 @@ std::vector<std::string> names_of_file(const std::string& path) {
 }  // namespace
 
 bool TestPath::is_in(const TestScope& scope) const {
+  static const LogPattern after_project("^\\|[^|]*\\| (.*)");  // of Vitest
+  const std::string own = after_project.match(scope.name).value_or(scope.name);
   const std::string suite = scope.suite == kRootSuite ? "" : scope.suite;
   const std::string wanted =
-      scope.is_nested ? suite : (suite.empty() ? "" : suite + ' ') + stable_name(scope.name);
+      scope.is_nested ? suite : (suite.empty() ? "" : suite + ' ') + without_spec_ordinal(own);
   if (scope.suite.empty() && scope.name == title) return true;
   if (scope.is_nested && !scope.name.empty() && scope.name != title) return false;
   return std::ranges::any_of(names_of_file(file), [&](const std::string& name) {
@@ -54,9 +56,9 @@ bool TestPath::is_namesake_in(const TestScope& scope) const {
   return plain.is_in({unnumbered_name(scope.name), unnumbered_name(scope.suite), scope.is_nested});
 }
 
-std::string stable_name(const std::string& name) {
-  static const LogPattern ordinal("#test_[0-9]*_"), project("^\\|[^|]*\\| ");
-  return ordinal.replace_all(name.substr(project.match(name) ? name.find("| ") + 2 : 0), "#");
+std::string without_spec_ordinal(const std::string& name) {
+  static const LogPattern ordinal("#test_([0-9]{4})?_");  // It may be unnumbered already.
+  return ordinal.replace_all(name, "#");
 }
 
 std::string unnumbered_name(const std::string& name) {

@@ -27,9 +27,8 @@ struct TestPath {
   std::string title;
 };
 
-/// Removes the parts of a name that do not identify its test: the ordinal of one of Minitest's
-/// specs, and the project of Vitest.
-std::string stable_name(const std::string& name);
+/// Removes the position from the name of one of Minitest's specs, such as "Cart#test_0002_adds".
+std::string without_spec_ordinal(const std::string& name);
 
 /// Removes the numbers from the name of a test. Runners number the rows of a table, and tests with
 /// the same name, so that removing one gives its name to the next.

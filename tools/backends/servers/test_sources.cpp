@@ -64,12 +64,10 @@ void TestSources::on_file_created(const std::string& path, const std::string& fo
   if (path.ends_with(std::string(kPytestCache) + kPytestList)) pytest_lists_[path] = folder;
 }
 
-// Jest reads all files of the project, but names those that it runs. A focused test excludes the
-// others without notice.
-const std::vector<TestPath>& TestSources::read_tests(const Lines& lines,
-                                                     const FileReader& read_file) const {
-  static const LogPattern prefix("^(.* )?(\\.\\.?/)*"),  // Jest's project, and relative folders.
-      focus("(it|test|specify|describe|context|suite)\\.only[.(]|\n +focus(\n| def | it )");
+// Jest reads all files of the project, but names those that it runs.
+const DeclaredTests& TestSources::read_tests(const Lines& lines,
+                                             const FileReader& read_file) const {
+  static const LogPattern prefix("^(.* )?(\\.\\.?/)*");  // Jest's project, and relative folders.
   if (tests_) return *tests_;
   Lines named;
   for (const std::string& line : lines) {
@@ -81,11 +79,9 @@ const std::vector<TestPath>& TestSources::read_tests(const Lines& lines,
     const auto is_its_name = [&](const std::string& name) {
       return path.ends_with(name) || path.ends_with(' ' + name.substr(1));
     };
-    if (!named.empty() && !path.ends_with(".py") && !path.ends_with(".rb") &&
-        std::ranges::none_of(named, is_its_name))
-      continue;
-    sources[path] = read_file(path).value_or("");
-    if (!path.ends_with(".py") && focus.match(sources[path])) return tests_.emplace();
+    if (named.empty() || path.ends_with(".py") || path.ends_with(".rb") ||
+        std::ranges::any_of(named, is_its_name))
+      sources[path] = read_file(path).value_or("");
   }
   return tests_.emplace(declared_tests(sources, has_match(lines, pytest_summary())));
 }
@@ -106,7 +102,7 @@ Lines TestSources::collected_tests(const FileReader& read_file) const {
 
 bool TestSources::declares(const TestScope& scope, const Lines& lines,
                            const FileReader& read_file) const {
-  return has_test_in(with_jest_suite(scope, lines), read_tests(lines, read_file));
+  return has_test_in(with_jest_suite(scope, lines), read_tests(lines, read_file).tests);
 }
 
 bool TestSources::has_selected(const TestScope& scope, const Lines& lines,
@@ -118,8 +114,9 @@ bool TestSources::has_selected(const TestScope& scope, const Lines& lines,
       return scope.is_nested ? each.starts_with(name) : each == name;
     });
   }
-  const std::vector<TestPath>& tests = read_tests(lines, read_file);
-  return has_test_in(with_jest_suite(scope, lines), tests) && counts_all_tests(lines, tests.size());
+  const auto& [tests, has_focus] = read_tests(lines, read_file);
+  return !has_focus && has_test_in(with_jest_suite(scope, lines), tests) &&
+         counts_all_tests(lines, tests.size());
 }
 
 std::size_t TestSources::count_namesakes(const TestScope& scope, const Lines& lines,
@@ -130,7 +127,8 @@ std::size_t TestSources::count_namesakes(const TestScope& scope, const Lines& li
     return test.is_namesake_in(wanted);
   };
   return static_cast<std::size_t>(
-      collected > 0 ? collected : std::ranges::count_if(read_tests(lines, read_file), is_namesake));
+      collected > 0 ? collected
+                    : std::ranges::count_if(read_tests(lines, read_file).tests, is_namesake));
 }
 
 }  // namespace ordeal::tools

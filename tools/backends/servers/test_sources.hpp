@@ -39,13 +39,13 @@ class TestSources {
                               const FileReader& read_file) const;
 
  private:
-  const std::vector<TestPath>& read_tests(const std::vector<std::string>& lines,
-                                          const FileReader& read_file) const;
+  const DeclaredTests& read_tests(const std::vector<std::string>& lines,
+                                  const FileReader& read_file) const;
   std::vector<std::string> collected_tests(const FileReader& read_file) const;
 
   std::set<std::string> paths_;
-  std::map<std::string, std::string> pytest_lists_;     // The folder of the writer, by path.
-  mutable std::optional<std::vector<TestPath>> tests_;  // The result of read_tests().
+  std::map<std::string, std::string> pytest_lists_;  // The folder of the writer, by path.
+  mutable std::optional<DeclaredTests> tests_;       // The result of read_tests().
 };
 
 }  // namespace ordeal::tools
