@@ -20,14 +20,15 @@ struct FakeProject {
   std::string summary = {};
 
   bool has_selected(const TestScope& scope) const {
-    TestSources sources;
+    UsedFiles used;
     for (const auto& [path, text] : files) {
-      sources.on_file_read(path);
-      sources.on_file_created(path, "/p");
+      used.on_file_read(path);
+      if (is_pytest_list(path)) used.pytest_lists[path] = "/p";
     }
-    return sources.has_selected(scope, visible_lines(summary), [this](const std::string& path) {
+    const auto read_file = [this](const std::string& path) {
       return files.contains(path) ? std::optional(files.at(path)) : std::nullopt;
-    });
+    };
+    return TestSources(used, visible_lines(summary), read_file).has_selected(scope);
   }
 };
 

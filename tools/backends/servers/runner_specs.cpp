@@ -1,6 +1,7 @@
 #include "tools/backends/servers/runner_specs.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
@@ -113,26 +114,39 @@ bool is_go_test(const sim::process::ExecutedProgram& program) {
 
 }  // namespace
 
+std::uint64_t RunnerSpec::count_tests(const Lines& lines) const {
+  std::uint64_t sum = 0;
+  for (const std::string& line : lines)
+    sum += std::strtoull(count.match(line).value_or("0").c_str(), nullptr, 10);
+  return sum;
+}
+
 std::span<const RunnerSpec> runner_specs() {
   static const RunnerSpec specs[] = {
       {.command = "pytest",
        .libraries = {kPytest},
        .mark = LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
        .summary = LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
-                             "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s")},
+                             "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s"),
+       .count = LogPattern("([0-9]+) passed.* in [0-9.]+ ?s"),
+       .reports_filter = true},
       {.command = "unittest",
        .libraries = {"/unittest/__"},
        .mark = LogPattern("^[FE]$"),
        .summary = LogPattern("^Ran [0-9]+ tests? in "),
+       .count = LogPattern("^Ran ([0-9]+) tests? in "),
        .withholds_results = does_unittest_withhold},
       {.command = "rspec",
        .libraries = {"/rspec/core/"},
        .mark = LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
        .summary = LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
+       .count = LogPattern("^([0-9]+) examples?, [0-9]+ failure"),
+       .reports_filter = true,
        .withholds_results = does_rspec_withhold},
       {.libraries = {"/lib/minitest"},
        .mark = LogPattern("(^|\n)[FE]$"),
        .summary = LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions"),
+       .count = LogPattern("^([0-9]+) (runs|tests), [0-9]+ assertions"),
        .withholds_results = does_minitest_withhold},
       {.libraries = {"/TAP/Harness.pm"},
        .mark = LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
@@ -145,12 +159,16 @@ std::span<const RunnerSpec> runner_specs() {
       {.command = "jest",
        .libraries = {"/@jest/core/build/"},
        .summary = LogPattern("^Test Suites: |^No tests found"),
+       .count = LogPattern("^Tests: .* ([0-9]+) total$"),
+       .reports_filter = true,
        .withholds_results = has_jest_begun},
       // The reporters `default`, `verbose` and `dot`.
       {.command = "vitest",
        .libraries = {"/vitest/dist/cli.js", "/vitest/dist/node.js"},
        .mark = LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
        .summary = LogPattern("^ *Test Files |^</testsuites>|^1\\.\\.[0-9]"),
+       .count = LogPattern("^ +Tests  .*\\(([0-9]+)\\)$"),
+       .reports_filter = true,
        .withholds_results = has_vitest_begun},
       // The reporters `spec` and `list` number the failures, and `dot` prints `!`.
       {.command = "mocha",
@@ -158,6 +176,7 @@ std::span<const RunnerSpec> runner_specs() {
        .mark = LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
        .summary = LogPattern(
            "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
+       .count = LogPattern("^  ([0-9]+) passing( \\(|$)"),
        .withholds_results = does_mocha_withhold,
        .read = read_mocha_events,
        .begins_with_empty_line = true},

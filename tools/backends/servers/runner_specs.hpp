@@ -1,6 +1,7 @@
 #pragma once
 // Describes the test runners whose progress RunnerProgress follows.
 
+#include <cstdint>
 #include <set>
 #include <span>
 #include <string>
@@ -30,12 +31,17 @@ struct RunnerFacts {
 
 /// A runner is identified by its files, because a script may call it as a library.
 struct RunnerSpec {
+  /// Returns the sum of the numbers that `count` finds in `lines`.
+  std::uint64_t count_tests(const std::vector<std::string>& lines) const;
+
   std::string_view command = {};                 ///< The name of its script or module, if any.
   std::vector<std::string_view> libraries = {};  ///< Parts of paths. It loads one of these files.
   /// Matches a write that marks a failure. Runners flush each mark, so it ends a write even amid
   /// the output of tests. Writes and lines are not empty, so the default matches none.
   LogPattern mark{"^$"};
   LogPattern summary{"^$"};  ///< Matches a line.
+  LogPattern count{"^$"};    ///< Matches a line. The first group is the number of tests that ran.
+  bool reports_filter = false;  ///< Its output shows if an option has excluded some tests.
   /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.
   bool (*withholds_results)(const RunnerFacts&) = nullptr;
   /// Reads the visible lines of one of its streams, if their format names each test as it ends.

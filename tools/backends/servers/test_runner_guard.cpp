@@ -50,21 +50,19 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   }
   if (key.subject.ends_with(".t"))
     std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
-  const TestSources& sources = execution.sources;
-  const FileReader read_file = std::bind_front(&sim::process::Host::read_file,
-                                               sim::process::Host::of(*execution.test->node));
+  const TestSources sources(execution.files, output.lines,
+                            std::bind_front(&sim::process::Host::read_file,
+                                            sim::process::Host::of(*execution.test->node)));
   const auto find = [&](const TestScope& scope, TestEvidence evidence) {
-    return evidence == TestEvidence::declared
-               ? sources.declares(scope, output.lines, read_file)
-               : sources.has_selected(scope, output.lines, read_file);
+    return evidence == TestEvidence::declared ? sources.declares(scope)
+                                              : sources.has_selected(scope);
   };
   has_guarded_test_passed_ =
       output.has_passed(key, runs_all_tests(execution.test->arguments), find) &&
       (has_passed || !output.cases.empty());
   if (!output.has_failed(key) && control_.failures().guarded_tests == 1) return;
   namesakes_ =
-      std::max(output.count_namesakes(key),
-               sources.count_namesakes({key.subject, suite_of(key)}, output.lines, read_file));
+      std::max(output.count_namesakes(key), sources.count_namesakes({key.subject, suite_of(key)}));
   if (output.has_failed(key)) control_.report_guarded_tests(namesakes_);
 }
 
@@ -84,8 +82,7 @@ std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
   return "the results do not show that " + test +
          " has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
          "list its tests (-v, --verbose, --reporter spec, --format documentation) or write JUnit "
-         "XML; "
-         "after an edit of the scenario, `sim keep --adopt` updates this file";
+         "XML; after an edit of the scenario, `sim keep --adopt` updates this file";
 }
 
 // Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the

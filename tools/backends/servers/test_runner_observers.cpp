@@ -31,7 +31,7 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
       [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
 }
 
-// Adds `execution.progress` and `execution.sources` to the receivers of the callbacks of `command`.
+// Adds `execution.progress` and `execution.files` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   const auto find_folder = [host](int process) {
@@ -56,11 +56,11 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
   prepend(command.on_file_created,
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
-  if (!is_guarded(*execution.test)) return;
+  if (host == nullptr || !is_guarded(*execution.test)) return;
   prepend(command.on_file_read,
-          [&execution](const std::string& path, int) { execution.sources.on_file_read(path); });
+          [&execution](const std::string& path, int) { execution.files.on_file_read(path); });
   prepend(command.on_file_created, [&execution, find_folder](const std::string& path, int process) {
-    execution.sources.on_file_created(path, find_folder(process));
+    if (is_pytest_list(path)) execution.files.pytest_lists[path] = find_folder(process);
   });
 }
 

@@ -13,39 +13,44 @@
 
 namespace ordeal::tools {
 
-/// REQUIRES: the queries follow the end of the command, and all get the same output and reader.
-class TestSources {
- public:
+/// Returns true for the path of the file in which pytest lists the tests that it has collected.
+bool is_pytest_list(const std::string& path);
+
+/// The files that one execution of a command has used.
+struct UsedFiles {
   /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries.
   void on_file_read(const std::string& path);
-  /// Records `path` if it is the list of collected tests that pytest writes. `folder` is the
-  /// current folder of that process, in the terms of the FileReader. REQUIRES: the node had no such
-  /// list when it started; see hidden_paths().
-  void on_file_created(const std::string& path, const std::string& folder);
 
-  /// Returns true if a recorded file declares a test of `scope`; see declared_tests(). `lines` is
-  /// the visible output of the command.
-  bool declares(const TestScope& scope, const std::vector<std::string>& lines,
-                const FileReader& read_file) const;
+  std::set<std::string> sources;
+  /// The written files that satisfy is_pytest_list(), each with the current folder of its writer,
+  /// in the terms of the FileReader. The node had none when it started; see hidden_paths().
+  std::map<std::string, std::string> pytest_lists;
+};
+
+class TestSources {
+ public:
+  /// `lines` is the visible output of the command. It and `files` must outlive this object.
+  TestSources(const UsedFiles& files, const std::vector<std::string>& lines, FileReader read_file);
+
+  /// Returns true if a source file declares a test of `scope`; see declared_tests().
+  bool declares(const TestScope& scope) const;
 
   /// Returns true if pytest has collected a test of `scope`. Without its list, such a test must be
-  /// declared, and the summaries in `lines` must count all declared tests.
-  bool has_selected(const TestScope& scope, const std::vector<std::string>& lines,
-                    const FileReader& read_file) const;
+  /// declared, and the summaries must count all declared tests.
+  bool has_selected(const TestScope& scope) const;
 
   /// Returns the number of collected, or else declared, tests of `scope`, if numbers in names are
   /// ignored.
-  std::size_t count_namesakes(const TestScope& scope, const std::vector<std::string>& lines,
-                              const FileReader& read_file) const;
+  std::size_t count_namesakes(const TestScope& scope) const;
 
  private:
-  const DeclaredTests& read_tests(const std::vector<std::string>& lines,
-                                  const FileReader& read_file) const;
-  std::vector<std::string> collected_tests(const FileReader& read_file) const;
+  const DeclaredTests& declared() const;
 
-  std::set<std::string> paths_;
-  std::map<std::string, std::string> pytest_lists_;  // The folder of the writer, by path.
-  mutable std::optional<DeclaredTests> tests_;       // The result of read_tests().
+  const UsedFiles& files_;
+  const std::vector<std::string>& lines_;
+  FileReader read_file_;
+  std::vector<std::string> collected_;             // The tests in the lists of pytest.
+  mutable std::optional<DeclaredTests> declared_;  // Read on demand.
 };
 
 }  // namespace ordeal::tools
