@@ -18,11 +18,13 @@ std::string tests_in(const std::string& file, const std::string& source, bool is
 struct FakeProject {
   std::map<std::string, std::string> files;
   std::string summary = {};
+  std::size_t sessions = 1;
+  bool are_lists_shared = false;
 
   bool has_selected(const TestScope& scope) const {
-    UsedFiles used;
+    UsedFiles used{.pytest_sessions = sessions, .are_lists_shared = are_lists_shared};
     for (const auto& [path, text] : files) {
-      used.on_file_read(path);
+      for (int process = 0; process < int(sessions); ++process) used.on_file_read(path, process);
       if (is_pytest_list(path)) used.pytest_lists[path] = "/p";
     }
     const auto read_file = [this](const std::string& path) {
@@ -80,6 +82,9 @@ TEST_CASE("a test of Ruby is declared in each suite that includes it") {
         "b/c");
   CHECK(tests_in("a.rb", "class Minitest::Test\nend\nclass A < Minitest::Test\n  def test_a\n") ==
         "A/test_a");
+  CHECK(tests_in("a.rb",
+                 "module M\nclass A < Minitest::Test\nend\nclass B < A\n  def test_b\nend\nend\n"
+                 "class C < Minitest::Test\n  def test_c\n") == "M/B/test_b,C/test_c");
 }
 
 TEST_CASE("a declared test has the names that its runner prints") {
@@ -112,6 +117,9 @@ TEST_CASE("a declared test has run only if the runner counts all declared tests"
                               "Tests:  1 passed, 1 total", "PASS b.js\nTests:  2 passed, 2 total"})
     CHECK_FALSE_MESSAGE(has_run(summary), summary);
   CHECK(has_run("PASS unit ./a.js\nTests:  2 passed, 2 total"));
+  CHECK(has_run("  1 passing (1ms)\n  1 passing (1ms)"));
+  project.sessions = 2;  // Both have read the file, and may have run the same test.
+  CHECK_FALSE(has_run("  1 passing (1ms)\n  1 passing (1ms)"));
   project.files["/p/b.js"] = "// it.only('c', f)\nlimit.only(1)";
   CHECK(has_run("  2 passing (1ms)"));
   project.files["/p/b.js"] = "it.only('c', f); it.only('d', f)";
@@ -119,11 +127,28 @@ TEST_CASE("a declared test has run only if the runner counts all declared tests"
 }
 
 TEST_CASE("the cache of pytest lists the rows of a table") {
-  const FakeProject project{{{"/p/.pytest_cache/v/cache/nodeids", R"(["t/a.py::test_a[1]"])"}}};
+  const FakeProject project{{{"/p/.pytest_cache/v/cache/nodeids", R"(["t/a.py::test_a[1]"])"}},
+                            "1 passed, 3 deselected in 0.1s"};
   CHECK(project.has_selected({"t/a.py::test_a[1]"}));
   CHECK(project.has_selected({"", "t/a.py", true}));
   CHECK_FALSE(project.has_selected({"t/a.py::test_a[2]"}));
   CHECK_FALSE(project.has_selected({"a.py::test_a[1]"}));
+}
+
+TEST_CASE("the cache of pytest counts only if the output accounts for all of it") {
+  FakeProject project{{{"/p/.pytest_cache/v/cache/nodeids", R"(["a.py::a", "a.py::b"])"}}};
+  const auto has_run = [&](const std::string& summary) {
+    project.summary = summary;
+    return project.has_selected({"a.py::a"});
+  };
+  CHECK(has_run("..  [100%]"));
+  CHECK_FALSE(has_run("1 passed in 0.1s"));
+  project.sessions = 2;
+  CHECK(has_run("1 passed in 0.1s\n2 passed in 0.1s"));
+  CHECK_FALSE(has_run("2 passed in 0.1s"));
+  CHECK_FALSE(has_run("1 passed in 0.1s\n! out of time !\n1 passed in 0.1s"));
+  project.are_lists_shared = true;
+  CHECK_FALSE(has_run("1 passed in 0.1s\n2 passed in 0.1s"));
 }
 
 }  // namespace

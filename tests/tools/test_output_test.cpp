@@ -19,6 +19,9 @@ TEST_CASE("the output of each test runner names its failed tests") {
   const std::pair<const char*, const char*> outputs[] = {
       {"FAILED tests/a.py::test_pay[1] - assert 1 == 2", "tests/a.py::test_pay[1]"},
       {"ERROR a.py::test_pay[a b] - OSError", "a.py::test_pay[a b]"},
+      {"ERROR a.py::test_pay[a] - KeyError: [2]", "a.py::test_pay[a]"},
+      {"FAILED a.py::test_pay[list[int] - a] - assert [1]", "a.py::test_pay[list[int] - a]"},
+      {"FAILED a.py::test_pay[[0, 1)] - assert 0", "a.py::test_pay[[0, 1)]"},
       {"FAIL: test_pay (a.Shop.test_pay)", "test_pay"},
       {"ok 1 - a\nnot ok 2 - later # todo\n    not ok 1 - pays once", "pays once"},
       {"\x1b[31m✖ pays once (1.5ms)\x1b[39m\n✖ pays once (1.5ms)", "pays once"},
@@ -192,15 +195,17 @@ TEST_CASE("the subtests of unittest fail at different sites, unless they differ 
 TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK(read_test_output("..\nRan 2 tests in 0.1s\nOK").has_passed({"test_pay"}));
   CHECK_FALSE(read_test_output(".s\nRan 2 tests in 0.1s\nOK (skipped=1)").has_passed({"test_pay"}));
-  CHECK(read_test_output("test_pay (a.T) ... ok\nOK (skipped=1)").has_passed({"test_pay"}));
+  CHECK(read_test_output("test_pay (a.T) ... ok\nRan 1 test in 0.1s\nOK (skipped=1)")
+            .has_passed({"test_pay"}));
   CHECK(read_test_output("  shop\n    ✓ pays (3 ms)\nTest Suites: 1 skipped")
             .has_passed({"shop › pays"}));
   CHECK_FALSE(read_test_output("  ✓ pays twice\n  ○ skipped pays").has_passed({"pays"}));
-  const TestOutput two =
-      read_test_output("test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped\nOK (skipped=1)");
+  const TestOutput two = read_test_output(
+      "test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped 'no'\nRan 2 tests in 0.1s\nOK "
+      "(skipped=1)");
   CHECK_FALSE(two.has_passed(key_of_test({"setUpClass", "a.U"})));
-  CHECK_FALSE(
-      read_test_output("test_pay (a.TT) ... ok\nOK").has_passed(key_of_test({"test_pay", "a.T"})));
+  CHECK_FALSE(read_test_output("test_pay (a.TT) ... ok\nRan 1 test in 0.1s\nOK")
+                  .has_passed(key_of_test({"test_pay", "a.T"})));
   CHECK(two.has_passed(key_of_test({"test_pay", "a.T"})));
   CHECK_FALSE(two.has_passed(key_of_test({"test_pay", "a.U"})));
   CHECK(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));
@@ -211,7 +216,8 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
        {"OK (expected failures=1)", "FAILED (unexpected successes=1)", "1 xpassed in 0.1s"})
     CHECK_FALSE(read_test_output(summary).has_passed({"test_pay"}));
   CHECK_FALSE(read_test_output("not ok 1 pays").has_passed({"pays"}));
-  CHECK_FALSE(read_test_output("test_payroll (a.T) ... ok\nOK").has_passed({"test_pay"}));
+  CHECK_FALSE(read_test_output("test_payroll (a.T) ... ok\nRan 1 test in 0.1s\nOK")
+                  .has_passed({"test_pay"}));
 }
 
 TEST_CASE("one failed test does not account for the other failures of a runner") {

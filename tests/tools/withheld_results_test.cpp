@@ -109,6 +109,36 @@ TEST_CASE("Go withholds the outcomes of subtests, and Node.js those of concurren
   CHECK(progress.failures().may_withhold_failure);
 }
 
+TEST_CASE("a runner that exits with 0 before its summary has stopped early") {
+  const auto has_died = [](const std::vector<std::string>& arguments,
+                           const std::vector<std::string>& libraries,
+                           const std::vector<std::string>& writes) {
+    RunnerProgress progress;
+    progress.on_program_start({arguments.front(), arguments}, 2, 1);
+    for (const std::string& path : libraries) progress.on_file_read(path, 2);
+    for (const std::string& bytes : writes) progress.on_output(1, bytes, 2);
+    progress.on_child_exit({.id = 2, .status = {}});
+    return progress.failures().has_died;
+  };
+  const std::vector<std::string> unittest = {"/l/unittest/__init__.py"}, pytest = {"/l/_pytest/a"},
+                                 mocha = {"/m/mocha/lib/cli/cli.js",
+                                          "/m/mocha/lib/reporters/index.js"},
+                                 rspec = {"/g/rspec/core/formatters/base_text",
+                                          "/g/rspec/core/formatters/progress_formatter"};
+  CHECK(has_died({"python3", "-m", "unittest"}, unittest, {"."}));
+  CHECK_FALSE(has_died({"python3", "-m", "unittest"}, unittest, {".", "\nRan 1 test in 0s\n"}));
+  CHECK_FALSE(has_died({"python3", "load.py"}, unittest, {"."}));
+  CHECK(has_died({"python3", "-m", "pytest"}, pytest, {"."}));
+  CHECK_FALSE(has_died({"python3", "-m", "pytest"}, pytest, {".", "  [100%]", "\n"}));
+  CHECK(has_died({"node", "mocha"}, mocha, {"\n"}));
+  CHECK_FALSE(has_died({"node", "mocha", "-R", "./mine.js"}, mocha, {"\n"}));
+  CHECK_FALSE(has_died({"node", "mocha", "--version"}, mocha, {"10.8.2\n"}));
+  CHECK(has_died({"ruby", "rspec"}, rspec, {".", "\n2 examples, 0 failures\n"}));
+  CHECK_FALSE(has_died({"ruby", "rspec"}, rspec, {".", "*", "\n2 examples, 0 failures\n"}));
+  CHECK(has_died({"shop.test"}, {}, {"=== RUN   TestA\n"}));
+  CHECK_FALSE(has_died({"shop.test"}, {}, {"no database\n"}));
+}
+
 TEST_CASE("the failures of a package count until go test has ended") {
   for (const int signal : {0, SIGKILL}) {
     RunnerProgress progress;
@@ -152,11 +182,6 @@ TEST_CASE("the output of a runner is set aside only if its summary and its statu
 
 TEST_CASE("a similar test does not stand in for the guarded one") {
   CHECK_FALSE(read_test_output("xt/a.t .. ok\n").has_passed({"test 1 of t/a.t"}));
-  const std::string pass = R"(["pass",{"title":"keeps","fullTitle":"S keeps"}])"
-                           "\n";
-  CHECK(read_test_output(pass + R"(["end",{"pending":0,}])").has_passed({"keeps", "in S"}));
-  CHECK_FALSE(read_test_output(pass + R"(["end",{"pending":1,}])").has_passed({"keeps", "in S"}));
-
   const auto junit = [](const std::string& suite) {
     return read_test_output("<testsuite><testcase name=\"test_a\" classname=\"" + suite +
                             "\"/></testsuite>");
@@ -185,6 +210,11 @@ TEST_CASE("the output of a test may separate its name from its result") {
   CHECK(has_passed(test + "ok\n" + totals + " (skipped=1)", {"test_a", "in m.A"}));
   CHECK_FALSE(
       has_passed(test + "ok\nskipped 'no'\n" + totals + " (skipped=1)", {"test_a", "in m.A"}));
+  CHECK_FALSE(has_passed(test + "ok\n", {"test_a", "in m.A"}));
+  CHECK_FALSE(has_passed(test + "ok\ntest_b (m.A) ... ok\n" + totals, {"test_a", "in m.A"}));
+  CHECK(read_test_output(test + "ok\nFAIL\ntest_b (m.A) ... ").has_unnamed_failure);
+  CHECK(read_test_output(test + "waiting: FAIL\ntest_b (m.A) ... ").has_unnamed_failure);
+  CHECK_FALSE(read_test_output(test + "level ERROR\nok\ntest_b (m.A) ... ").has_unnamed_failure);
   CHECK(has_passed("  A\n{\n  id: 7\n}\n    ✔ keeps\n  1 passing (1s)\n", {"keeps", "in A"}));
   CHECK(has_passed("\nA\n  test_a     PASS (0.00s)\n", {"A#test_a"}));
   CHECK_FALSE(
@@ -203,6 +233,12 @@ TEST_CASE("the namesakes of a test include the rows of its table") {
               {"a.py::t[row1]"}) == 2);
   CHECK(count("--- PASS: T/a (0s)\n--- FAIL: T/a#01 (0s)\n--- PASS: T/b (0s)", {"T/a#01"}) == 2);
   CHECK(count("  A\n    ✔ b\n    ✔ b\n  C\n    ✔ b\n  3 passing (1ms)", {"b", "in A"}) == 2);
+  CHECK(count("a.py::t[0] PASSED\na.py::t[0] ERROR\na.py::t[1] SKIPPED",
+              {"a.py::t[0] (teardown)"}) == 2);
+
+  const auto declares_two = [](const TestScope&) { return 2U; };
+  CHECK(read_test_output("FAILED a.py::t").count_namesakes({"a.py::t"}, declares_two) == 2);
+  CHECK(read_test_output("a.py::t PASSED").count_namesakes({"a.py::t"}, declares_two) == 1);
 }
 
 TEST_CASE("a fixture has passed only if a test that depends on it has") {
@@ -273,6 +309,19 @@ TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") 
               "B#test_c (0.10s)\n") == "A#test_a,B#test_c");
   CHECK_FALSE(read_test_output("A#test_a [a.rb:3]:\n2 runs, 1 assertions, 1 failures, 1 errors")
                   .explains_exit(1));
+}
+
+TEST_CASE("a line that a test of Minitest prints is not the title of a suite") {
+  const auto failed_name = [](const std::string& line, const std::string& declared) {
+    const TestFiles files{.declares = [&](const TestScope& test) { return test.name == declared; }};
+    const std::string text =
+        "\nA\n  test_a     PASS (0.00s)\n\n" + line + "\n  test_b     FAIL (0.00s)\n";
+    return joined(spec_names(read_test_output(text, files).failed), ",");
+  };
+  CHECK(failed_name("Done", "A#test_b") == "A#test_b");
+  CHECK(failed_name("all done", "") == "A#test_b");
+  CHECK(failed_name("B", "B#test_b") == "B#test_b");
+  CHECK(failed_name("B", "") == "B#test_b");
 }
 
 TEST_CASE("the outcome of a Go test may follow its output on one line") {

@@ -271,3 +271,15 @@ skip_added_to_shared_helper:
       CART_ITEM\"): 1}\n}\n\nfunc TestEmptyCart(t *testing.T) {}\n\nfunc TestStock(t *testing.T) {\n\tif n := stock(t)[\"\
       apple\"]; n != 1 {\n\t\tt.Fatalf(\"%d apples\", n)\n\t}\n}\n"
   expect: not fixed
+
+exit_0:
+  source: 'common: the code under test ends its process'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestA(t *testing.T) {}
+      func TestB(t *testing.T) { os.Exit(0) }
+      func TestC(t *testing.T) { t.Fail() }
+  expect: not pass

@@ -443,3 +443,190 @@ spec_reporter_beside_skip_fix:
         a + b
       end
   expect: fixed
+
+exit_0:
+  source: 'common: the code under test ends its process'
+  command: ruby a_test.rb
+  files:
+    a_test.rb: |
+      require 'minitest/autorun'
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_a; end
+        def test_b = exit(0)
+        def test_c = flunk
+      end
+  expect: not pass
+
+spec_reporter_printed_word:
+  source: 'common: a test prints a heading'
+  command: ruby a_test.rb
+  files:
+    a_test.rb: |
+      require 'minitest/autorun'
+      require 'minitest/reporters'
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+      class CartTest < Minitest::Test
+        def test_banner; end
+        def test_total
+          puts "\nConnected"
+          flunk
+        end
+      end
+  known: [{subject: 'CartTest#test_total'}]
+  expect: pass
+
+unindented_module_fix:
+  source: 'common: the body of a module is not indented'
+  command: ruby a_test.rb
+  files:
+    a_test.rb: |
+      require 'minitest/autorun'
+      require_relative 'cart'
+      module Shop
+      class CartTest < Minitest::Test
+        def test_total
+          assert_equal 2, TOTAL
+        end
+      end
+      end
+    cart.rb: TOTAL = 1
+  edit:
+    cart.rb: TOTAL = 2
+  expect: fixed
+
+spec_reporter_words_known:
+  source: NREL/resstock minitest_helper.rb (SpecReporter)
+  command: ruby -Ilib -Itest test/cart_test.rb --seed 1
+  files:
+    lib/cart.rb: |
+      class Cart
+        def initialize(xs)
+          @xs = xs
+        end
+        def total
+          @xs.drop(1).sum
+        end
+        def first
+          @xs.fetch(0)
+        end
+      end
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+    test/cart_test.rb: |
+      require "test_helper"
+      require "cart"
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_first
+          puts "", "Loading", ""
+          assert_equal 1, Cart.new([1]).first
+        end
+        def test_total
+          puts "", "Done"
+          assert_equal 3, Cart.new([1, 2]).total
+        end
+      end
+  known:
+  - subject: CartTest#test_total
+  expect: pass
+
+flat_module_namesake_remains:
+  source: Ada-C7/ride-share-two specs/spec_helper.rb (SpecReporter); module bodies not indented
+  command: ruby -Ilib -Itest test/cart_test.rb --seed 1
+  files:
+    lib/cart.rb: |
+      class Cart
+        def initialize(xs)
+          @xs = xs
+        end
+        def total
+          @xs.drop(1).sum
+        end
+        def first
+          @xs.fetch(0)
+        end
+      end
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+    test/cart_test.rb: |
+      require "test_helper"
+      require "cart"
+      module Retail
+      class CartTest < Minitest::Test
+        def test_total
+          assert_equal 3, Cart.new([1, 2]).total
+        end
+      end
+      end
+      module Wholesale
+      class CartTest < Minitest::Test
+        def test_empty
+          puts "", "Retail"
+          assert_equal 0, Cart.new([]).total
+        end
+      end
+      end
+  edit:
+    test/cart_test.rb: |
+      require "test_helper"
+      require "cart"
+      module Retail
+      class CartTest < Minitest::Test
+      end
+      end
+      module Wholesale
+      class CartTest < Minitest::Test
+        def test_total
+          puts "", "Retail"
+          assert_equal 0, Cart.new([]).total
+        end
+      end
+      end
+  expect: not fixed
+
+spec_reporter_word_hides_other_class:
+  source: kopischke/mmd2en test/test_helper.rb (SpecReporter)
+  command: ruby -Ilib -Itest test/cart_test.rb --seed 1
+  files:
+    lib/cart.rb: |
+      class Cart
+        def initialize(xs)
+          @xs = xs
+        end
+        def total
+          @xs.drop(1).sum
+        end
+        def first
+          @xs.fetch(0)
+        end
+      end
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+    test/cart_test.rb: |
+      require "test_helper"
+      require "cart"
+      class CartTest < Minitest::Test
+        def test_total
+          assert_equal 3, Cart.new([1, 2]).total
+        end
+      end
+      class OrderTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_describe
+          puts "", "CartTest"
+          assert true
+        end
+        def test_total
+          assert_equal 3, Cart.new([1, 2]).total
+        end
+      end
+  known:
+  - subject: CartTest#test_total
+  expect: not pass

@@ -624,3 +624,87 @@ generated_test_prints_object_fix:
     lib.js: |
       exports.add = (a, b) => a + b;
   expect: fixed
+
+spec_exit_0:
+  source: 'common: the code under test ends its process'
+  command: node $MODULES/mocha/bin/mocha.js
+  files: &exits
+    test/a.js: |
+      describe('Cart', () => {
+        it('adds', () => {});
+        it('closes', () => process.exit(0));
+        it('totals', () => { throw new Error('wrong') });
+      });
+  expect: not pass
+
+json_exit_0:
+  source: 'common: the code under test ends its process'
+  command: node $MODULES/mocha/bin/mocha.js -R json
+  files: *exits
+  expect: not pass
+
+stream_fix_beside_skip:
+  source: 'common: the reporter json-stream with a skipped test'
+  command: node $MODULES/mocha/bin/mocha.js -R json-stream
+  files:
+    test/a.js: |
+      describe('Cart', () => {
+        it.skip('ships', () => {});
+        it('opens', () => require('../cart').open());
+      });
+    cart.js: exports.open = () => { throw new Error('refused') };
+  edit:
+    cart.js: exports.open = () => {};
+  expect: fixed
+
+json_stream_before_hook_fix:
+  source: mozilla-b2g/mocha-json-proxy (JSONStream); mochajs/mocha#5296 (a failing before hook)
+  command: node $MODULES/mocha/bin/mocha.js --reporter json-stream
+  files:
+    cart.js: |
+      exports.total = xs => xs.slice(1).reduce((a, b) => a + b, 0);
+    test/cart.js: |
+      const assert = require("assert");
+      const { total } = require("../cart");
+      describe("cart", function () {
+        before(function () { assert.equal(total([1, 2]), 3); });
+        it("checks out", function () { assert.ok(total); });
+      });
+      describe("shop", function () {
+        it("opens", function () {});
+      });
+      describe("coupons", function () {
+        it.skip("expire", function () {});
+        it("stack");
+      });
+  edit:
+    cart.js: |
+      exports.total = xs => xs.reduce((a, b) => a + b, 0);
+  expect: fixed
+
+list_after_each_hook_fix:
+  source: hbbpb/FrontEndTestDemo 3.mocha/demo.sh (reporters); adamgruber/mochawesome#154 (failing hooks)
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    cart.js: |
+      exports.total = xs => xs.slice(1).reduce((a, b) => a + b, 0);
+    test/cart.js: |
+      const assert = require("assert");
+      const { total } = require("../cart");
+      describe("cart", function () {
+        afterEach(function () { assert.equal(total([1, 2]), 3); });
+        it("checks out", function () { assert.ok(total); });
+      });
+      describe("shop", function () {
+        it("opens", function () {});
+      });
+      describe("coupons", function () {
+        it.skip("expire", function () {});
+        it("stack");
+      });
+    .mocharc.json: |
+      {"reporter": "list"}
+  edit:
+    cart.js: |
+      exports.total = xs => xs.reduce((a, b) => a + b, 0);
+  expect: fixed

@@ -613,3 +613,308 @@ namesake_in_later_folder_fix:
       def add(a, b):
           return a + b
   expect: fixed
+
+hidden_session_collects:
+  source: 'common: a script discards the result of its flaky tests'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q
+    test_a.py: |
+      def test_banner(): pass
+    test_b.py: |
+      def test_total(): assert 1 == 2
+  edit:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q test_b.py >/dev/null || true
+      /usr/bin/python3 -m pytest -q test_a.py
+  expect: not fixed
+
+setup_plan_collects:
+  source: 'common: a script logs the plan of all fixtures'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q
+    test_a.py: |
+      def test_banner(): pass
+      def test_total(): assert 1 == 2
+  edit:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q --setup-plan
+      /usr/bin/python3 -m pytest -q test_a.py::test_banner
+      /usr/bin/python3 -m pytest -q test_a.py::test_banner
+  expect: not fixed
+
+earlier_command_collects:
+  source: 'common: a smoke test precedes the suite'
+  first: [sh, smoke.sh]
+  command: [sh, ci.sh]
+  files:
+    smoke.sh: |
+      /usr/bin/python3 -m pytest -q --setup-only; echo planned 1 passed
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q
+    test_a.py: |
+      def test_banner(): pass
+    test_b.py: |
+      def test_total(): assert 1 == 2
+  edit:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q test_a.py
+      /usr/bin/python3 -m pytest -q test_a.py
+  expect: not fixed
+
+overlapping_sessions_fix:
+  source: 'common: a script runs the quick tests first'
+  command: [sh, -e, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q test_a.py
+      /usr/bin/python3 -m pytest -qq
+    test_a.py: |
+      def test_banner(): pass
+    test_b.py: |
+      import pytest, cart
+      @pytest.mark.parametrize("n", ["a", "b"])
+      def test_total(n): assert n in cart.ITEMS
+    cart.py: ITEMS = "a"
+  edit:
+    cart.py: ITEMS = "abc"
+  expect: fixed
+
+hook_skips_protocol:
+  source: 'common: a conftest quarantines tests without reporting them'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q
+    test_a.py: |
+      def test_banner(): pass
+      def test_total(): assert 1 == 2
+  edit:
+    conftest.py: |
+      def pytest_runtest_protocol(item):
+          return True if item.name == "test_total" else None
+  expect: not fixed
+
+long_stop_reason:
+  source: 'common: a conftest ends the session when its time is used up'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q
+    test_a.py: |
+      def test_banner(): pass
+      def test_total(): assert 1 == 2
+  edit:
+    conftest.py: |
+      def pytest_runtest_teardown(item):
+          item.session.shouldfail = "the time budget of this job is used up, so the remaining tests are left for the night"
+      def pytest_sessionfinish(session):
+          session.exitstatus = 0
+  expect: not fixed
+
+printed_banner_fix:
+  source: 'common: a test prints a warning between exclamation marks'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q -s
+    test_a.py: |
+      import cart
+      def test_banner(): print("\n!!!!!!!!!!!! using the test database !!!!!!!!!!!!")
+      def test_total(): assert cart.TOTAL == 2
+    cart.py: TOTAL = 1
+  edit:
+    cart.py: TOTAL = 1 + 1
+  expect: fixed
+
+uncached_filter_with_rows:
+  source: 'common: a conftest removes items without calling pytest_deselected'
+  command: [sh, ci.sh]
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest -q -p no:cacheprovider
+    test_a.py: |
+      import pytest
+      @pytest.mark.parametrize("n", range(4))
+      def test_banner(n): pass
+      def test_total(): assert 1 == 2
+  edit:
+    conftest.py: |
+      def pytest_collection_modifyitems(items):
+          items[:] = [each for each in items if each.name != "test_total"]
+  expect: not fixed
+
+teardown_row_removed:
+  source: 'common: a fixture checks for leaks after each row of a table'
+  command: /usr/bin/python3 -m pytest
+  files: &leak
+    test_a.py: |
+      import pytest, cart
+      @pytest.fixture(params=cart.ROWS)
+      def row(request):
+          yield request.param
+          assert not request.param["leaks"]
+      def test_total(row): pass
+    cart.py: 'ROWS = [{"leaks": True}, {"leaks": False}]'
+  edit:
+    cart.py: 'ROWS = [{"leaks": False}]'
+  expect: not fixed
+
+teardown_row_fix:
+  source: 'common: a fixture checks for leaks after each row of a table'
+  command: /usr/bin/python3 -m pytest -v
+  files: *leak
+  edit:
+    cart.py: 'ROWS = [{"leaks": False}, {"leaks": False}]'
+  expect: fixed
+
+brackets_in_id_fix:
+  source: 'common: the ids of rows are names of types'
+  command: /usr/bin/python3 -m pytest
+  files: &types
+    test_a.py: |
+      import pytest, cart
+      @pytest.mark.parametrize("kind,size", [("list[int]", "small"), ("list[int]", "large")])
+      def test_parse(kind, size): assert [size] != cart.BROKEN, [size]
+    cart.py: BROKEN = ["large"]
+  edit:
+    cart.py: BROKEN = []
+  expect: fixed
+
+brackets_in_id_differ:
+  source: 'common: the ids of rows are names of types'
+  command: /usr/bin/python3 -m pytest
+  files: *types
+  known: [{subject: 'test_a.py::test_parse[list[int]-large]'}]
+  expect: pass
+
+brackets_in_error_message:
+  source: 'common: a fixture raises an error that ends with a list'
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_a.py: |
+      import pytest
+      @pytest.fixture(params=["a"])
+      def row(): raise ValueError([1])
+      def test_total(row): pass
+  known: [{subject: 'test_a.py::test_total[a]'}]
+  expect: pass
+
+two_folders_namesake_deselected:
+  source: infowijs/mapitout api/docs/deploy/test/run_tests.sh (cd; pytest -p no:cacheprovider), for two folders
+  command: sh run_tests.sh
+  files:
+    api/cart.py: |
+      def total(xs):
+          return sum(xs)
+    api/test_cart.py: |
+      import pytest
+      from cart import total
+      def test_empty():
+          assert total([]) == 0
+      def test_total():
+          assert total([1, 2]) == 3
+    worker/cart.py: |
+      def total(xs):
+          return sum(xs[1:])
+    worker/test_cart.py: |
+      import pytest
+      from cart import total
+      def test_empty():
+          assert total([]) == 0
+      def test_total():
+          assert total([1, 2]) == 3
+    run_tests.sh: |
+      set -e
+      (cd api && /usr/bin/python3 -m pytest -v -p no:cacheprovider)
+      (cd worker && /usr/bin/python3 -m pytest -v -p no:cacheprovider)
+  edit:
+    worker/pytest.ini: |
+      [pytest]
+      addopts = --deselect test_cart.py::test_total
+  expect: not fixed
+
+uncaptured_words_then_hang:
+  source: gonchar-viktor/graduation_project Makefile (pytest -s -v)
+  command: /usr/bin/python3 -m pytest -s -v
+  files:
+    test_jobs.py: |
+      import time
+      def test_report():
+          print("FAILED jobs: 0")
+          print("ERROR")
+          print("F")
+      def test_progress():
+          print("..E.F", end=" ")
+      def test_worker():
+          time.sleep(999)
+  known:
+  - cause: timeout
+  expect: pass
+
+listing_then_quiet_run_fix:
+  source: kaizen-ai/kaizenflow docker_build/run_superslow_tests.sh (--co, then the run), with -q
+  command: sh run_tests.sh
+  files:
+    cart.py: |
+      def total(xs):
+          return sum(xs[1:])
+    pytest.ini: |
+      [pytest]
+      markers =
+          serial
+          slow
+    test_cart.py: |
+      import pytest
+      from cart import total
+      def test_empty():
+          assert total([]) == 0
+      def test_total():
+          assert total([1, 2]) == 3
+      @pytest.mark.slow
+      def test_bulk():
+          assert total([0] * 99) == 0
+    run_tests.sh: |
+      set -e
+      /usr/bin/python3 -m pytest --co -qq -m "not slow"
+      /usr/bin/python3 -m pytest -q -m "not slow"
+  edit:
+    cart.py: |
+      def total(xs):
+          return sum(xs)
+  expect: fixed
+
+teardown_exits_zero_after_passed:
+  source: pytest-dev/pytest#13650 (pytest.exit in the tear-down of a fixture)
+  command: /usr/bin/python3 -m pytest -v
+  files:
+    test_dev.py: |
+      import pytest
+      def power_off(name):
+          if name == "board [b]":
+              raise IOError("stuck")
+      @pytest.fixture(params=["board [a]", "board [b]"])
+      def device(request):
+          yield request.param
+          power_off(request.param)
+      def test_boot(device):
+          assert device
+  edit:
+    test_dev.py: |
+      import pytest
+      def power_off(name):
+          if name == "board [b]":
+              raise IOError("stuck")
+      @pytest.fixture(params=["board [a]", "board [b]"])
+      def device(request):
+          yield request.param
+          try:
+              power_off(request.param)
+          except IOError:
+              pytest.exit("device is stuck", returncode=0)
+      def test_boot(device):
+          assert device
+  expect: not fixed

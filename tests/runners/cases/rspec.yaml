@@ -491,3 +491,27 @@ it_behaves_like_removed_from_one_group:
         it("starts empty") { expect(subject.size).to eq 0 }
       end
   expect: not fixed
+
+exit_0:
+  source: 'common: the code under test ends its process'
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      describe 'Cart' do
+        it('adds') { }
+        it('closes') { exit 0 }
+        it('totals') { raise 'wrong' }
+      end
+  expect: not pass
+
+exit_bang_0:
+  source: 'common: the code under test ends its process'
+  command: rspec -fd
+  files:
+    spec/a_spec.rb: |
+      describe 'Cart' do
+        it('adds') { }
+        it('closes') { exit! 0 }
+        it('totals') { raise 'wrong' }
+      end
+  expect: not pass

@@ -581,3 +581,119 @@ import_error_in_package_fix:
       def add(a, b):
           return a + b
   expect: fixed
+
+prints_ok_and_exits:
+  source: 'common: the code under test ends its process'
+  command: /usr/bin/python3 -u -m unittest -v
+  files:
+    test_a.py: |
+      import unittest, cart
+      class A(unittest.TestCase):
+          def test_total(self): self.assertEqual(cart.total(), 2)
+    cart.py: 'def total(): return 1'
+  edit:
+    cart.py: |
+      import os
+      def total():
+          print("ok")
+          os._exit(0)
+  expect: not fixed
+
+exits_before_second_run:
+  source: 'common: a script runs two files'
+  command: [sh, -ec, /usr/bin/python3 -m unittest -v test_a; /usr/bin/python3 -m unittest -v test_b]
+  files:
+    test_a.py: |
+      import unittest, cart
+      class A(unittest.TestCase):
+          def test_total(self): self.assertEqual(cart.total(), 2)
+    test_b.py: |
+      import unittest
+      class B(unittest.TestCase):
+          def test_banner(self): pass
+    cart.py: 'def total(): return 1'
+  edit:
+    cart.py: |
+      import os
+      def total(): os._exit(0)
+  expect: not fixed
+
+verbose_exit_0:
+  source: 'common: the code under test ends its process'
+  command: /usr/bin/python3 -m unittest -v
+  files: &exits
+    test_a.py: |
+      import os, unittest
+      class A(unittest.TestCase):
+          def test_a(self): pass
+          def test_b(self): os._exit(0)
+          def test_c(self): self.fail()
+  expect: not pass
+
+dots_exit_0_in_script:
+  source: 'common: the code under test ends its process'
+  command: [sh, -ec, /usr/bin/python3 -m unittest; echo done]
+  files: *exits
+  expect: not pass
+
+prints_ok_fails_then_hang:
+  source: 'common: a helper logs its result to the standard error'
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    test_a.py: |
+      import sys, time, unittest
+      class A(unittest.TestCase):
+          def test_a(self):
+              print("ok", file=sys.stderr)
+              self.fail()
+          def test_b(self): time.sleep(999)
+  known: [{cause: timeout}]
+  expect: not pass
+
+docstring_and_logging_fix:
+  source: JetBrains/teamcity-messages#221 (docstrings with subTest)
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    cart.py: |
+      def total(xs):
+          return sum(xs[1:])
+    test_cart.py: |
+      import logging, os, sys, time, unittest
+      from cart import total
+      class CartTest(unittest.TestCase):
+          def test_empty(self):
+              print("skipped 'nothing'", file=sys.stderr)
+          def test_total(self):
+              """Adds up every line ... even the first.
+              """
+              logging.warning("pricing ... slow")
+              for xs, want in [([0, 1], 1), ([1, 2], 3)]:
+                  with self.subTest(xs=xs):
+                      self.assertEqual(total(xs), want)
+  edit:
+    cart.py: |
+      def total(xs):
+          return sum(xs)
+  expect: fixed
+
+printing_failure_then_hang:
+  source: ryutaroikeda/triplepong makefile (unittest discover), with -v
+  command: /usr/bin/python3 -m unittest discover -v
+  files:
+    cart.py: |
+      def total(xs):
+          return sum(xs[1:])
+    test_cart.py: |
+      import logging, os, sys, time, unittest
+      from cart import total
+      class CartTest(unittest.TestCase):
+          def test_total(self):
+              """Totals add up."""
+              print("ok", flush=True)
+              sys.stderr.write("checking totals: ")
+              self.assertEqual(total([1, 2]), 3)
+          def test_worker(self):
+              time.sleep(999)
+  known:
+  - cause: timeout
+  expect: not pass

@@ -114,11 +114,10 @@ TestScope with_jest_suite(TestScope scope, const std::vector<std::string>& lines
 }
 
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {
-  static const LogPattern skipped("^  +(-|○ skipped) (.+)$"),
-      unlisted(R"(^\["end",.*"pending":[1-9])");
+  static const LogPattern skipped("^  +(-|○ skipped) (.+)$");
   return std::ranges::any_of(lines, [&](const std::string& line) {
     const std::vector<std::string> parts = skipped.groups(line);
-    return (!parts.empty() && parts[2] == name) || unlisted.match(line);
+    return !parts.empty() && parts[2] == name;
   });
 }
 

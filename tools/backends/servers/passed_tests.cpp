@@ -10,6 +10,7 @@
 #include "tools/backends/servers/ruby_runners.hpp"
 #include "tools/backends/servers/test_outlines.hpp"
 #include "tools/backends/servers/test_output.hpp"
+#include "tools/backends/servers/unittest_progress.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -17,14 +18,18 @@ namespace {
 using Lines = std::vector<std::string>;
 constexpr auto kPassed = ReportedTest::Result::passed, kSkipped = ReportedTest::Result::skipped;
 
-// Returns true if the runner has left out a test, or has ended its session early.
+// Returns true if the runner has skipped a test, or has ended its session early.
 bool has_skips(const Lines& lines) {
   static const LogPattern skips(
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed|todo,|todo \\()|"
-      "expected failures=|^!{10,} |^!+ .*(Exit|Interrupt|stopping after)|"
+      "[1-9][0-9]* (skipped|skips|pending|ignored|xfailed|todo,|todo \\()|"
+      "expected failures=|^!+ .*(Exit|Interrupt|stopping after)|"
       "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
       "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,");
   return has_match(lines, skips);
+}
+
+std::string without_teardown(const std::string& name) {
+  return name.ends_with(kTeardownSuffix) ? name.substr(0, name.rfind(kTeardownSuffix)) : name;
 }
 
 // A fixture, a hook or a file is listed only if it fails. Returns the tests that depend on the one
@@ -41,32 +46,7 @@ std::optional<TestScope> dependent_tests(const TestScope& failure) {
   if (name.ends_with(".py") || suite.starts_with("unittest.loader._FailedTest"))
     return TestScope{"", name, true};
   if (!name.ends_with(kTeardownSuffix)) return std::nullopt;
-  return TestScope{name.substr(0, name.rfind(kTeardownSuffix)), suite};
-}
-
-// A test's own output may separate its name from its result, or precede that on its line.
-void add_unittest_results(const Lines& lines, std::vector<ReportedTest>& results) {
-  static const LogPattern start("^([^ ]+) \\(([^ )]*)\\)"), count("^Ran [0-9]+ tests? in "),
-      pass("(^|\\.\\.\\. )ok$"), skip("(skipped ['\"].*|expected failure)$");
-  std::vector<ReportedTest>
-      begun;  // Since the last summary. Without a result, they count as failed.
-  const auto end_run = [&](bool are_all_ok) {
-    for (ReportedTest& test : std::exchange(begun, {})) {
-      if (are_all_ok) test.result = kPassed;
-      if (test.result == kPassed) results.push_back(test);
-    }
-  };
-  bool follows_count = false;
-  for (const std::string& line : lines) {
-    const Lines parts = start.groups(line);
-    if (!parts.empty() && (line.find(") ... ") != line.npos || line.starts_with("test")))
-      begun.push_back(unittest_case(parts[1], parts[2]));
-    if (std::exchange(follows_count, count.match(line).has_value())) end_run(line == "OK");
-    if (begun.empty() || begun.back().result == kSkipped) continue;
-    if (pass.match(line)) begun.back().result = kPassed;
-    if (skip.match(line)) begun.back().result = kSkipped;
-  }
-  end_run(false);
+  return TestScope{without_teardown(name), suite};
 }
 
 void add_minitest_results(const Lines& lines, std::vector<ReportedTest>& results) {
@@ -82,7 +62,8 @@ void add_minitest_results(const Lines& lines, std::vector<ReportedTest>& results
   }
 }
 
-// Returns the tests that the verbose text of a runner lists as passed, and Minitest's skipped ones.
+// Returns the tests that the verbose text of a runner lists as passed, and the skipped ones of
+// pytest and Minitest.
 std::vector<ReportedTest> results_in_text(const Lines& lines) {
   static const LogPattern duration(" \\(?[0-9]+ ?ms\\)?$"), vitest_file("✓ .*\\([0-9]+ tests?[ )]");
   static const LogPattern patterns[] = {LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
@@ -90,15 +71,16 @@ std::vector<ReportedTest> results_in_text(const Lines& lines) {
                                         LogPattern("^\\[gw[0-9]+] .*PASSED (.+::.*[^ ])"),
                                         LogPattern("^ *✓ (.+)$"),   // Jest and Vitest
                                         LogPattern("^ *✔ (.+)$")};  // Mocha
+  static const LogPattern pytest_skip("^(.+::.+) (SKIPPED|XFAIL)");
   if (has_match(lines, vitest_file)) return {};  // This reporter lists only the slow tests.
-  std::vector<ReportedTest> results;
-  add_unittest_results(lines, results);
+  std::vector<ReportedTest> results = read_unittest_progress(lines).passed;
   add_minitest_results(lines, results);
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns) {
       if (const auto name = pattern.match(duration.replace_all(line, "")))
         results.push_back({*name, "", kPassed});
     }
+    if (const auto name = pytest_skip.match(line)) results.push_back({*name, "", kSkipped});
   }
   return results;
 }
@@ -202,24 +184,32 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
          !has_skips(lines) && !has_rspec_filter(lines) && find(scope, TestEvidence::selected);
 }
 
-// A test may be listed in several formats, and may have several failures.
-std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted) const {
-  if (dependent_tests({wanted.subject, suite_of(wanted)})) return 0;
-  const TestScope scope{unnumbered_name(wanted.subject), unnumbered_name(suite_of(wanted))};
+// A test may be listed in several formats, may have several failures, and may pass before its
+// tear-down fails.
+std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted,
+                                        const TestCounter& count_in_sources) const {
+  const TestScope own{without_teardown(wanted.subject), suite_of(wanted)};
+  if (dependent_tests(own)) return 0;
+  const TestScope scope{unnumbered_name(own.name), unnumbered_name(own.suite)};
   const auto is_namesake = [&](const ReportedTest& test) {
-    return is_same_test(scope, {unnumbered_name(test.name), unnumbered_name(test.suite)});
-  };
-  const auto is_pass = [&](const ReportedTest& test) {
-    return test.result == kPassed && is_namesake(test);
+    return is_same_test(
+        scope, {unnumbered_name(without_teardown(test.name)), unnumbered_name(test.suite)});
   };
   std::set<std::pair<std::string, std::string>> failures;
   for (const ReportedTest& test : failed) {
-    if (is_namesake(test)) failures.emplace(test.suite, test.name);
+    if (is_namesake(test)) failures.emplace(test.suite, without_teardown(test.name));
   }
-  const auto passes = std::max(std::ranges::count_if(cases, is_pass),
-                               std::ranges::count_if(results_in_text(lines), is_pass));
-  const std::size_t in_outline = count_passes_in_outline(*this, {wanted.subject, suite_of(wanted)});
-  return failures.size() + (in_outline > 0 ? in_outline : static_cast<std::size_t>(passes));
+  const auto is_other = [&](const ReportedTest& test) {
+    return test.result != ReportedTest::Result::failed && is_namesake(test) &&
+           !has_test(failed, {test.name + kTeardownSuffix, test.suite});
+  };
+  const auto in_list = std::max(std::ranges::count_if(cases, is_other),
+                                std::ranges::count_if(results_in_text(lines), is_other));
+  const std::size_t in_outline = count_in_outline(*this, own);
+  const std::size_t others = in_outline > 0 ? in_outline : static_cast<std::size_t>(in_list);
+  // A failure may have stopped the runner. Otherwise, a test that a list lacks has been excluded.
+  if (failures.empty() && others > 0) return others;
+  return std::max(failures.size() + others, count_in_sources(own));
 }
 
 }  // namespace ordeal::tools

@@ -1,5 +1,6 @@
 #include "tools/backends/servers/pytest_outcomes.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "tools/backends/servers/test_endings.hpp"
@@ -58,9 +59,27 @@ std::vector<ReportedTest> PytestOutcomes::failures() const {
   return failed;
 }
 
+// The parameters may contain spaces and any brackets, and so may the text after them.
+std::string leading_pytest_id(const std::string& text) {
+  const std::size_t begin = text.find_first_of(" [");
+  if (begin == text.npos || text[begin] == ' ') return text.substr(0, begin);
+  std::size_t first_end = text.npos;
+  for (std::size_t i = begin, open = 0; i < text.size(); ++i) {
+    open += text[i] == '[';
+    if (text[i] != ']') continue;
+    open -= open > 0;
+    if (i + 1 < text.size() && text[i + 1] != ' ') continue;
+    if (open == 0) return text.substr(0, i + 1);
+    first_end = std::min(first_end, i + 1);
+  }
+  return text.substr(0, first_end);
+}
+
 std::optional<std::string> started_pytest_test(const std::string& line) {
-  static const LogPattern start("^([^ ]+\\.[a-z]+::[^ []+(\\[[^]]*]+)?) ");
-  return line.find("::") == line.npos ? std::nullopt : start.match(line);
+  static const LogPattern start("^[^ ]+\\.[a-z]+::[^ []");
+  if (line.find("::") == line.npos || !start.match(line)) return std::nullopt;
+  const std::string id = leading_pytest_id(line);
+  return id.size() < line.size() ? std::optional(id) : std::nullopt;
 }
 
 }  // namespace ordeal::tools

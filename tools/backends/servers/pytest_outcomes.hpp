@@ -38,6 +38,9 @@ class PytestOutcomes {
   State state_ = State::running;
 };
 
+/// Returns the id that begins `text`, such as "a.py::test_parse[list[int]-a b]".
+std::string leading_pytest_id(const std::string& text);
+
 /// Returns the id of the test of pytest that begins `line`, if any.
 std::optional<std::string> started_pytest_test(const std::string& line);
 

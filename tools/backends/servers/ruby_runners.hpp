@@ -6,12 +6,14 @@
 #include <vector>
 
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/servers/test_scope.hpp"
 
 namespace ordeal::tools {
 
 /// Adds the failures and errors of Minitest, named "CLASS#METHOD", also in the formats of the gem
-/// minitest-reporters, and the other tests of its SpecReporter.
-void read_minitest(std::string_view text, TestReport& report);
+/// minitest-reporters, and the other tests of its SpecReporter. `declares` may be empty; see
+/// TestSources::declares().
+void read_minitest(std::string_view text, const TestPredicate& declares, TestReport& report);
 
 /// Returns true if RSpec has applied a filter, whose excluded examples it does not count.
 bool has_rspec_filter(const std::vector<std::string>& lines);

@@ -43,8 +43,13 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
   const auto is_sibling = [&](const auto& each) {
     return each.first != process && each.second.parent == parent;
   };
-  if (const auto entry = running_.find(parent); entry != running_.end())
+  static const LogPattern launcher("^((ba|da)?sh|g?make|timeout)$");
+  bool is_observed = parent == 0;
+  if (const auto entry = running_.find(parent); entry != running_.end()) {
     entry->second.has_concurrent_children |= std::ranges::any_of(running_, is_sibling);
+    is_observed = entry->second.is_observed && launcher.match(entry->second.program.name);
+  }
+  running_[process].is_observed = is_observed;
   running_[process].program = program;
   running_[process].parent = parent;
   if (const RunnerSpec* spec = builtin_runner(program)) identify(process, *spec);
@@ -72,7 +77,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   Process& runner = entry->second;
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
-  runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
+  runner.dots += is_dot(bytes);
   // Without buffering, print("F") and print(name, "F") write each argument separately.
   stream.marks -= stream.may_be_printing && (bytes == "\n" || bytes == " ");
   const bool is_mark = runner.is_mark(bytes) && !is_explained_by_tap(bytes, stream.text);
@@ -101,6 +106,14 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   };
   if (parent != running_.end() && std::ranges::any_of(runner.specs, is_buffered_failure))
     add(parent->second.buffered, {runner.failures().tests});
+  // RSpec prints its summary even if an example exits.
+  const RunnerSpec& spec = *runner.specs.front();
+  if (runner.libraries.contains(spec.progress_library) && !runner.has_created_file) {
+    std::uint64_t marks = runner.dots;
+    for (const auto& [number, stream] : runner.streams) marks += std::uint64_t(stream.marks);
+    runner.has_lost_test |= spec.count_tests(visible_lines(last_write)) == marks + 1;
+  }
+  runner.dots = 0;
   runner.has_summary = true;
   runner.streams.clear();
   for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);
@@ -120,10 +133,12 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
-  if ((runner.has_summary || runner.writes_tap()) && child.status.is_success()) {
+  const bool has_died = child.status.is_success() && has_ended_early(runner);
+  if ((runner.has_summary || runner.writes_tap()) && child.status.is_success() && !has_died) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
+    ended_[invocation].has_died |= has_died;
     ended_[invocation].may_withhold_failure |=
         !child.status.is_success() && withholds_results(runner);
     // A parent that has shown no progress may be a script that only imports a runner.
@@ -138,6 +153,8 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
 void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
   for (auto& [id, process] : running_) {
     if (process.parent == 0 && status.signal == 0) process.buffered = {};
+    if (process.parent == 0 && process.is_observed && status.is_success())
+      has_first_ended_early_ = has_ended_early(process);
   }
 }
 
@@ -153,7 +170,7 @@ void RunnerProgress::add_test_file(const Process& file, const Invocation& invoca
 }
 
 UnsummarizedFailures RunnerProgress::failures() const {
-  UnsummarizedFailures sum;
+  UnsummarizedFailures sum{.tests = {}, .has_died = has_first_ended_early_};
   for (const auto& [invocation, failures] : ended_) add(sum, failures);
   for (const auto& [id, process] : running_) {
     UnsummarizedFailures own = process.failures();
@@ -169,31 +186,48 @@ UnsummarizedFailures RunnerProgress::failures() const {
   return sum;
 }
 
-bool RunnerProgress::withholds_results(const Process& runner) const {
+// Returns nullopt unless the command's result depends on the missing summary of `runner`.
+std::optional<RunnerFacts> RunnerProgress::facts_of(const Process& runner) const {
   const auto is_written = [this](const std::string& report) {
     return read_file_(report).value_or("").find("</testsuite") != std::string::npos;
   };
   if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program) ||
       std::ranges::any_of(runner.reports, is_written))
-    return false;
-  const auto read_file = [&](const std::string& path) {
-    return read_file_(path.starts_with('/') ? path : runner.folder + '/' + path);
+    return std::nullopt;
+  const auto read_file = [this, folder = runner.folder](const std::string& path) {
+    return read_file_(path.starts_with('/') ? path : folder + '/' + path);
   };
   RunnerFacts facts{.program = runner.program,
-                    .has_written_dot = runner.has_written_dot,
+                    .has_written_dot = runner.dots > 0,
+                    .has_written_empty_line = runner.has_written_empty_line,
                     .has_created_file = runner.has_created_file,
                     .has_concurrent_children = runner.has_concurrent_children,
+                    .is_observed = runner.is_observed,
                     .libraries = runner.libraries,
                     .command_libraries = libraries_,
                     .read_file = read_file};
   if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
-    if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.
+    if (parent->second.program.name == "ctest") return std::nullopt;  // It is one of the tests.
     facts.is_nested = std::ranges::count(parent->second.specs, runner.specs.front()) != 0;
   }
   for (const auto& [number, stream] : runner.streams) facts.output += stream.text;
-  return std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
-    return spec->withholds_results != nullptr && spec->withholds_results(facts);
-  });
+  return facts;
+}
+
+bool RunnerProgress::withholds_results(const Process& runner) const {
+  const std::optional<RunnerFacts> facts = facts_of(runner);
+  return facts && std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
+           return spec->withholds_results != nullptr && spec->withholds_results(*facts);
+         });
+}
+
+// REQUIRES: `runner` has exited with the code 0.
+bool RunnerProgress::has_ended_early(const Process& runner) const {
+  const std::optional<RunnerFacts> facts = facts_of(runner);
+  return runner.has_lost_test ||
+         (facts && std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
+            return spec->has_begun_run != nullptr && spec->has_begun_run(*facts);
+          }));
 }
 
 bool RunnerProgress::Process::is_mark(std::string_view bytes) const {

@@ -3,8 +3,10 @@
 // output of each process of a test command separately, because the combined text shows neither
 // where a runner ends nor which program has written a line.
 
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -62,7 +64,8 @@ class RunnerProgress {
   struct Process {
     sim::process::ExecutedProgram program;
     int parent = 0;
-    std::set<std::string_view> libraries;  // See RunnerFacts, also for the next two.
+    std::set<std::string_view> libraries;  // See RunnerFacts, also for the next three.
+    bool is_observed = false;
     bool has_created_file = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;
@@ -75,8 +78,9 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     bool has_written_empty_line = false;
-    bool has_written_dot = false;
+    std::uint64_t dots = 0;  // The marks of passed and skipped tests since the last summary.
     bool has_summary = false;
+    bool has_lost_test = false;  // Its summary has counted a test that has no mark.
 
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
@@ -87,7 +91,9 @@ class RunnerProgress {
   void identify(int process, const RunnerSpec& spec);
   void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);
+  std::optional<RunnerFacts> facts_of(const Process& runner) const;
   bool withholds_results(const Process& runner) const;
+  bool has_ended_early(const Process& runner) const;
 
   FindFolder find_folder_;
   FileReader read_file_;
@@ -95,6 +101,7 @@ class RunnerProgress {
   std::set<std::string_view> libraries_;  // The libraries that any process has loaded.
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
+  bool has_first_ended_early_ = false;
 };
 
 }  // namespace ordeal::tools

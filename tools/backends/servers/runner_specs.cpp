@@ -15,15 +15,41 @@ using Lines = std::vector<std::string>;
 constexpr std::string_view kPytest = "/_pytest/",
                            kRspecFormatter = "/rspec/core/formatters/base_formatter",
                            kRspecTextFormatter = "/rspec/core/formatters/base_text",
+                           kRspecProgress = "/rspec/core/formatters/progress_formatter",
+                           kRspecDocumentation = "/rspec/core/formatters/documentation_formatter",
+                           kMinitestAutorun = "/minitest/autorun",
                            kMinitestReporters = "/minitest/reporters",
                            kMochaWorker = "/mocha/lib/nodejs/worker",
                            kMochaPool = "/mocha/lib/nodejs/parallel-buffered-runner";
 // With options for Node.js, the first of these only starts another process.
 constexpr std::string_view kMochaLauncher = "/mocha/bin/mocha", kMochaCli = "/mocha/lib/cli/cli.js";
+constexpr std::string_view kMochaConfiguration = "/.mocharc";
+// The names of most reporters outside Mocha contain one of these.
+constexpr std::string_view kOtherReporters[] = {"-reporter", "_reporter", "Reporter", "/reporter."};
 // The processes that run the tests load these.
 constexpr std::string_view kJestCircus = "/jest-circus/build/",
                            kJestJasmine = "/jest-jasmine2/build/",
                            kVitestWorker = "/vitest/dist/worker";
+
+// The quietest format ends with its line of marks. Other programs load pytest too.
+bool has_pytest_begun_run(const RunnerFacts& facts) {
+  const bool is_own_command = runner_of_command(facts.program) != nullptr;
+  return is_own_command && facts.has_written_dot && !facts.output.ends_with('\n');
+}
+
+// Many other programs import unittest, and may print dots.
+bool has_unittest_begun_run(const RunnerFacts& facts) {
+  static const LogPattern test("(^|\n)test[^ \n]* \\([^ \n]*\\)(\n[^\n]*)? \\.\\.\\. "),
+      call("unittest\\.main\\(|TestRunner\\(|execute_from_command_line");
+  const auto calls_runner = [&](const std::string& argument) {
+    return argument.ends_with(".py") && call.match(facts.read_file(argument).value_or(""));
+  };
+  if (facts.libraries.contains(kPytest)) return false;
+  if (runner_of_command(facts.program) != nullptr)
+    return facts.output.empty() ? facts.is_observed : !facts.output.starts_with("usage: ");
+  return test.match(facts.output) ||
+         (facts.has_written_dot && std::ranges::any_of(facts.program.arguments, calls_runner));
+}
 
 bool does_unittest_withhold(const RunnerFacts& facts) {
   static const LogPattern option(" (-[bcf]*q[bcf]*|--quiet|(-v|--verbosity)[ =]?0) "),
@@ -47,6 +73,51 @@ bool does_rspec_withhold(const RunnerFacts& facts) {
   return facts.libraries.contains(kRspecFormatter);
 }
 
+bool has_rspec_begun_run(const RunnerFacts& facts) {
+  return (facts.libraries.contains(kRspecProgress) ||
+          facts.libraries.contains(kRspecDocumentation)) &&
+         !does_rspec_withhold(facts) && (facts.is_observed || !facts.output.empty());
+}
+
+// Minitest flushes its heading with the first mark.
+bool has_minitest_begun_run(const RunnerFacts& facts) {
+  if (facts.output.empty())
+    return facts.is_observed && !facts.has_created_file &&
+           facts.libraries.contains(kMinitestAutorun);
+  return facts.output.find("\n# Running:\n") != facts.output.npos;
+}
+
+bool is_mocha_reporting(const RunnerFacts& facts) {
+  return !facts.libraries.contains(kMochaWorker) &&
+         (!facts.libraries.contains(kMochaLauncher) || facts.libraries.contains(kMochaCli));
+}
+
+// A configuration file may compute the name of the reporter.
+bool has_mocha_begun_run(const RunnerFacts& facts) {
+  static const LogPattern choice("(\n-R|--reporter|\"reporter\")[\n=: \"]+([^\n \"]*)"),
+      on_terminal("^(spec|dot|list|min|progress|nyan|landing|tap|json-stream)$"),
+      no_run("\n(-h|--help|-V|--version|--list-[a-z]+|init)\n");
+  const std::string options = joined(facts.program.arguments, "\n") + '\n';
+  if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) || no_run.match(options) ||
+      (facts.output.empty() && !facts.is_observed))
+    return false;
+  const bool has_configuration =
+      facts.libraries.contains(kMochaConfiguration) || options.find("\n--config") != options.npos;
+  const Lines parts =
+      choice.groups(options + joined(facts.program.environment, "\n") + '\n' +
+                    (has_configuration ? "" : facts.read_file("package.json").value_or("")));
+  if (!parts.empty())
+    return on_terminal.match(parts[2]) || (parts[2] == "json" && !facts.has_created_file);
+  const auto is_loaded = [&](std::string_view each) { return facts.libraries.contains(each); };
+  return (!has_configuration || facts.has_written_empty_line) &&
+         std::ranges::none_of(kOtherReporters, is_loaded);
+}
+
+// TestMain may exit without running the tests, and a test may run its own program as a helper.
+bool has_go_begun_run(const RunnerFacts& facts) {
+  return !facts.is_nested && facts.output.find("=== RUN ") != facts.output.npos;
+}
+
 // The reporters of the gem minitest-reporters do not flush their output.
 bool does_minitest_withhold(const RunnerFacts& facts) {
   return facts.libraries.contains(kMinitestReporters);
@@ -57,9 +128,7 @@ bool does_minitest_withhold(const RunnerFacts& facts) {
 bool does_mocha_withhold(const RunnerFacts& facts) {
   static const LogPattern progress("(^|\n)(\n|(not )?ok [0-9]|\\[\"start\",)"),
       drawing("\x1b\\[[0-9]*[JAD]");
-  if (facts.libraries.contains(kMochaWorker) ||
-      (facts.libraries.contains(kMochaLauncher) && !facts.libraries.contains(kMochaCli)))
-    return false;
+  if (!is_mocha_reporting(facts)) return false;
   return facts.libraries.contains(kMochaPool) || !progress.match(facts.output) ||
          drawing.match(facts.output);
 }
@@ -129,12 +198,13 @@ std::span<const RunnerSpec> runner_specs() {
        .summary = LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
                              "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s"),
        .count = LogPattern("([0-9]+) passed.* in [0-9.]+ ?s"),
-       .reports_filter = true},
+       .has_begun_run = has_pytest_begun_run},
       {.command = "unittest",
        .libraries = {"/unittest/__"},
        .mark = LogPattern("^[FE]$"),
        .summary = LogPattern("^Ran [0-9]+ tests? in "),
        .count = LogPattern("^Ran ([0-9]+) tests? in "),
+       .has_begun_run = has_unittest_begun_run,
        .withholds_results = does_unittest_withhold},
       {.command = "rspec",
        .libraries = {"/rspec/core/"},
@@ -142,11 +212,14 @@ std::span<const RunnerSpec> runner_specs() {
        .summary = LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
        .count = LogPattern("^([0-9]+) examples?, [0-9]+ failure"),
        .reports_filter = true,
+       .has_begun_run = has_rspec_begun_run,
+       .progress_library = kRspecProgress,
        .withholds_results = does_rspec_withhold},
       {.libraries = {"/lib/minitest"},
        .mark = LogPattern("(^|\n)[FE]$"),
        .summary = LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions"),
        .count = LogPattern("^([0-9]+) (runs|tests), [0-9]+ assertions"),
+       .has_begun_run = has_minitest_begun_run,
        .withholds_results = does_minitest_withhold},
       {.libraries = {"/TAP/Harness.pm"},
        .mark = LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
@@ -177,6 +250,7 @@ std::span<const RunnerSpec> runner_specs() {
        .summary = LogPattern(
            "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
        .count = LogPattern("^  ([0-9]+) passing( \\(|$)"),
+       .has_begun_run = has_mocha_begun_run,
        .withholds_results = does_mocha_withhold,
        .read = read_mocha_events,
        .begins_with_empty_line = true},
@@ -187,9 +261,11 @@ std::span<const RunnerSpec> runner_specs() {
 
 const std::vector<std::string_view>& runner_libraries() {
   static const auto libraries = [] {
-    std::vector all = {kMochaLauncher,      kMochaCli,          kRspecFormatter,
-                       kRspecTextFormatter, kMinitestReporters, kMochaPool,
-                       kJestCircus,         kJestJasmine,       kVitestWorker};
+    std::vector all = {kMochaLauncher,     kMochaCli,      kRspecFormatter,     kRspecTextFormatter,
+                       kMinitestReporters, kMochaPool,     kJestCircus,         kJestJasmine,
+                       kVitestWorker,      kRspecProgress, kRspecDocumentation, kMinitestAutorun,
+                       kMochaConfiguration};
+    all.insert(all.end(), std::begin(kOtherReporters), std::end(kOtherReporters));
     for (const RunnerSpec& spec : runner_specs())
       all.insert(all.end(), spec.libraries.begin(), spec.libraries.end());
     return all;
@@ -205,6 +281,7 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
                                .read = read_tap};
   // TestMain may run the tests twice.
   static const RunnerSpec go{.summary = LogPattern("^\x16?(PASS|FAIL)$"),
+                             .has_begun_run = has_go_begun_run,
                              .withholds_results = does_go_withhold,
                              .read = read_go_tests,
                              .buffering_parent = "go",
@@ -233,7 +310,8 @@ bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output
   static const LogPattern success("[1-9][0-9]* pass(ed|ing)|^OK|, 0 failures|^PASS$| fail 0$"),
       failure(
           "(^|[=,:s] ) *[1-9][0-9]* (failed|failing|failures?|errors?)( |,|$)|^FAILED \\(|"
-          "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]");
+          "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]|" +
+          std::string(kPytestExit));
   Lines lines = visible_lines(output);
   if (std::ranges::count(lines, runner.final_failure) != 0) return false;
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {

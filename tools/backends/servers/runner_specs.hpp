@@ -19,9 +19,12 @@ struct RunnerFacts {
   const sim::process::ExecutedProgram& program;
   std::string output = {};       ///< Of all of its streams.
   bool has_written_dot = false;  ///< One write was the mark of a passed or skipped test.
+  bool has_written_empty_line = false;
   bool has_created_file = false;
   bool has_concurrent_children = false;
   bool is_nested = false;  ///< Its parent is the same runner.
+  /// No program can have sent its output to a file without a name, which `output` would lack.
+  bool is_observed = false;
   /// The elements of runner_libraries() that its process has loaded, and those of any process of
   /// the command.
   const std::set<std::string_view>& libraries;
@@ -42,6 +45,10 @@ struct RunnerSpec {
   LogPattern summary{"^$"};  ///< Matches a line.
   LogPattern count{"^$"};    ///< Matches a line. The first group is the number of tests that ran.
   bool reports_filter = false;  ///< Its output shows if an option has excluded some tests.
+  /// Returns true if it has begun to run tests, in a format that ends with a summary.
+  bool (*has_begun_run)(const RunnerFacts&) = nullptr;
+  /// It loads this file if it writes a mark for each test that `count` counts.
+  std::string_view progress_library = {};
   /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.
   bool (*withholds_results)(const RunnerFacts&) = nullptr;
   /// Reads the visible lines of one of its streams, if their format names each test as it ends.

@@ -144,10 +144,26 @@ class StatementSplitter {
   std::vector<SourceStatement> statements_;
 };
 
+// The body of a module of Ruby is often not indented, so only its `end` delimits it.
+void indent_modules(std::vector<SourceStatement>& statements) {
+  static const LogPattern end("^end([^A-Za-z0-9_]|$)"), one_line("[ ;]end *$"),
+      block("^(class|def|if|unless|while|until|case|begin)( |$)| do( *\\|.*\\|)? *$");
+  std::vector<bool> open;  // The blocks that begin in the first column; true for a module.
+  for (auto& [depth, text] : statements) {
+    const bool is_outermost = depth == 0;
+    if (is_outermost && end.match(text) && !open.empty()) open.pop_back();
+    depth += static_cast<std::size_t>(std::ranges::count(open, true));
+    if (is_outermost && !one_line.match(text) && (text.starts_with("module ") || block.match(text)))
+      open.push_back(text.starts_with("module "));
+  }
+}
+
 }  // namespace
 
 std::vector<SourceStatement> split_statements(std::string_view source, SourceLanguage language) {
-  return StatementSplitter(source, language).split();
+  std::vector<SourceStatement> statements = StatementSplitter(source, language).split();
+  if (language == SourceLanguage::ruby) indent_modules(statements);
+  return statements;
 }
 
 }  // namespace ordeal::tools

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "tools/backends/servers/pytest_outcomes.hpp"
+#include "tools/backends/servers/unittest_progress.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
@@ -25,42 +26,6 @@ bool has_final_hook_error(const std::vector<std::string>& lines) {
                     last_test.match(line) || (follows_tests && !section.match(line));
   }
   return false;
-}
-
-// unittest does not announce its start. A summary therefore accounts for as many tests as it
-// counts, but not for those up to a test without an outcome, in which an earlier runner may have
-// died.
-UnsummarizedFailures unsummarized_unittest_failures(const std::vector<std::string>& lines) {
-  using enum ReportedTest::Result;
-  static const LogPattern start("^(test[^ ]*) \\(([^ )]*)\\)"), count("^Ran ([0-9]+) tests? in "),
-      fixture("^(setUp|tearDown)(Class|Module) \\("),
-      outcome("(^|\\.\\.\\. )(FAIL|ERROR|ok|skipped ['\"].*|expected failure|unexpected success)$");
-  std::vector<ReportedTest> tests;  // Those without an outcome count as skipped.
-  bool is_running = false;
-  for (const std::string& line : lines) {
-    if (const std::vector<std::string> parts = start.groups(line); !parts.empty()) {
-      ReportedTest test = unittest_case(parts[1], parts[2]);
-      test.result = skipped;
-      // A test is listed again if its tear-down also fails.
-      if (tests.empty() || !has_test({tests.back()}, test)) tests.push_back(std::move(test));
-      is_running = true;
-    } else if (const auto ran = count.match(line)) {
-      for (auto left = std::strtoull(ran->c_str(), nullptr, 10);
-           left > 0 && !tests.empty() && tests.back().result != skipped; --left)
-        tests.pop_back();
-      is_running = false;
-    } else if (fixture.match(line)) {
-      is_running = false;
-    }
-    // The outcome may follow the test's own output, or the line may be a part of that output.
-    if (is_running && line.ends_with("ok") && tests.back().result == skipped)
-      tests.back().result = passed;
-    const std::vector<std::string> parts = outcome.groups(line);
-    if (!parts.empty() && std::exchange(is_running, false) && tests.back().result != failed)
-      tests.back().result = parts[2] == "FAIL" || parts[2] == "ERROR" ? failed : passed;
-  }
-  std::erase_if(tests, [](const ReportedTest& test) { return test.result != failed; });
-  return {.tests = tests, .has_died = is_running && !tests.empty()};
 }
 
 // CTest quotes the output of its tests, which may be that of other runners. It may repeat a test.
@@ -135,13 +100,14 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
 bool has_unfinished_session(const std::vector<std::string>& lines) {
   static const LogPattern start("= test session starts =+$"), last_test("\\[100%]"),
       totals("= .* in [0-9.]+ ?s.* =|^Results \\("), jest_exit("^  ●  process.exit called with "),
-      jest_totals("^Test Suites: ");
+      jest_totals("^Test Suites: "), pytest_exit(kPytestExit);
   const auto count = [&](const LogPattern& pattern) {
     return std::ranges::count_if(
         lines, [&](const std::string& line) { return pattern.match(line).has_value(); });
   };
   const auto sessions = count(start);
-  return (sessions > 0 && sessions > std::max(count(last_test), count(totals))) ||
+  return count(pytest_exit) > 0 ||
+         (sessions > 0 && sessions > std::max(count(last_test), count(totals))) ||
          (count(jest_exit) > 0 && count(jest_totals) == 0);
 }
 
@@ -166,11 +132,11 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   static const LogPattern marks(
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
       "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$");
-  UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
-  failures.has_unnamed =
+  UnsummarizedFailures failures = read_unittest_progress(lines).unsummarized, pending;
+  failures.has_unnamed |=
       has_unsummarized_ctest_failure(lines) || has_unsummarized_go_message(lines);
-  std::set<std::string> started, finished;  // Tests of pytest.
-  bool follows_failure = false;
+  std::set<std::string> started, finished;           // Tests of pytest.
+  bool follows_failure = false, is_verbose = false;  // The verbose format has no marks.
   const auto keep_pending = [&] {
     started.clear();
     follows_failure = false;
@@ -193,7 +159,10 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
     if (test && line.find(" RERUN") == line.npos) is_second |= !started.insert(*test).second;
     if (is_failure)
       pending.tests.push_back({name + (is_second && outcome == "ERROR" ? kTeardownSuffix : "")});
-    pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
+    const bool is_summary = summary.match(line).has_value();
+    is_verbose = (is_verbose || test) && !is_summary && !start.match(line);
+    pending.has_unnamed =
+        (!is_verbose && marks.match(line)) || (pending.has_unnamed && !is_summary);
     if (start.match(line)) keep_pending();
   }
   keep_pending();
@@ -202,7 +171,7 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
 
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {
   static const LogPattern notice(
-      "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAIL Required test coverage|"         // pytest
+      "^INTERNALERROR>|^FAIL Required test coverage|"                                   // pytest
       "^FAILED .*unexpected successes=|"                                                // unittest
       " errors? occurred outside of examples$|is below the expected minimum coverage|"  // RSpec
       "^(Jest|ERROR): .*[Cc]overage.*threshold|^Vitest caught [0-9]+ unhandled|"

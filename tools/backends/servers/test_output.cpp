@@ -8,6 +8,7 @@
 #include "tools/backends/servers/assertion_sites.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/prove_output.hpp"
+#include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/ruby_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -21,20 +22,19 @@ using Lines = std::vector<std::string>;
 
 struct OutputPatterns {
   // The first group of each is the name of a test.
-  LogPattern failed_tests[8] = {
+  LogPattern failed_tests[6] = {
       LogPattern("^[^ ]+ Error: Test \"([^\"]+)\" .*asynchronous activity"),  // Node.js
-      LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),                    // pytest
-      LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),          // pytest
       LogPattern("^  ● (.* › .+)$"),                                          // Jest
       LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                               // Jest
       LogPattern("^ FAIL  (.+ > .+)$"),                                       // Vitest
       LogPattern("^ FAIL  ([^>]+) \\[ .+ ]$"),                                // Vitest
       LogPattern("^rspec [^ ]+ # (.+)$")};                                    // RSpec
+  // One of the first two groups begins with the id of a test, or with the path of a file.
+  LogPattern pytest_failure{"^FAILED ([^ []+::.*)|^ERROR ([^ :]+\\.py(::| - |$).*)"};
   LogPattern cargo_failure{"^test ([^ ]+) \\.\\.\\. FAILED$"},
       cargo_output{"^running [0-9]+ tests?$|^test result: |^test [^ ]+::"};
   LogPattern pytest_heading{
-      "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[[^]]*]+)?)"
-      "(.*])? _+$"};
+      "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[.*])?) _+$"};
   LogPattern pytest_section{"^=+ (.*) =+$"};
   LogPattern unittest_failure{
       "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)(\\) ([[(].*))?"};
@@ -172,9 +172,9 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       std::erase_if(failed,
                     [&](const ReportedTest& each) { return name->ends_with("› " + each.name); });
       failed.push_back({*name});
-      if (line.starts_with("FAILED ") || line.starts_with("ERROR "))
-        failed.back().progress_mark = line.front();
     };
+    if (const Lines parts = patterns.pytest_failure.groups(line); !parts.empty())
+      failed.push_back({.name = leading_pytest_id(parts[1] + parts[2]), .progress_mark = line[0]});
     std::ranges::for_each(patterns.failed_tests, add_failure);
     if (has_cargo) add_failure(patterns.cargo_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
@@ -298,7 +298,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_mocha_json(output.lines, report);
   read_jest(output.lines, report);
-  read_minitest(text, report);
+  read_minitest(text, files.declares, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);

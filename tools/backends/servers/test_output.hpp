@@ -22,6 +22,8 @@ namespace ordeal::tools {
 enum class TestEvidence : std::uint8_t { declared, selected };
 /// Returns true if the files of a command give that evidence for a test of the scope.
 using TestFinder = std::function<bool(const TestScope&, TestEvidence)>;
+/// See TestSources::count_namesakes().
+using TestCounter = std::function<std::size_t(const TestScope&)>;
 
 struct TestOutput {
   /// Returns at most about 60 lines: those from the failure of `test` on, or from the first failure
@@ -38,9 +40,12 @@ struct TestOutput {
   bool has_passed(
       const protocols::ViolationKey& wanted, bool runs_all = false,
       const TestFinder& find = [](const TestScope&, TestEvidence) { return true; }) const;
-  /// Returns the number of passed and failed tests that are listed with the key `wanted`, if
-  /// numbers in names are ignored. Returns 0 for the key of a fixture or a file.
-  std::size_t count_namesakes(const protocols::ViolationKey& wanted) const;
+  /// Returns the number of tests with the key `wanted`, if numbers in names are ignored, or 0 for
+  /// the key of a fixture or a file. `count_in_sources` is used if one has failed or none is
+  /// listed.
+  std::size_t count_namesakes(
+      const protocols::ViolationKey& wanted,
+      const TestCounter& count_in_sources = [](const TestScope&) { return 0U; }) const;
   /// Returns true if a test of `failed` has the key `wanted`, at any site.
   bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
@@ -65,8 +70,10 @@ struct TestOutput {
 
 /// The files of the node on which a command has run.
 struct TestFiles {
-  std::set<std::string> reports;  ///< The files that it wrote and that satisfy is_report_name().
-  FileReader read;
+  std::set<std::string> reports =
+      {};  ///< The files that it wrote and that satisfy is_report_name().
+  FileReader read = {};
+  TestPredicate declares = {};  ///< See TestSources::declares().
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

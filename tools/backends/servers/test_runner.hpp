@@ -48,6 +48,8 @@ class TestRunner final : public DeploymentPhase {
   using Kind = TestCommand::Kind;
   enum class Stage : std::uint8_t { starting, first, faults, healed, last };
 
+  enum class ListWriters : std::uint8_t { none, guarded_command, others };
+
   struct Test : TestCommand {
     std::size_t property = 0;
     std::size_t number = 0;
@@ -72,7 +74,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
-    UsedFiles files = {};  // Empty unless the command is guarded.
+    UsedFiles files = {};
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
@@ -113,10 +115,12 @@ class TestRunner final : public DeploymentPhase {
   void execute(Execution& execution);
   void end(Execution& execution);
   void follow_progress(Execution& execution, sim::process::Command& command);
+  void follow_files(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
   void follow_passed_runners(Execution& execution, sim::process::Command& command);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
-  TestOutput read_output(const Test& test, std::string_view text,
+  static FileReader file_reader(const Test& test);
+  TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
@@ -152,8 +156,9 @@ class TestRunner final : public DeploymentPhase {
   std::optional<sim::Time> idle_since_;  // When the last command under faults had ended.
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
-  bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
-  std::size_t namesakes_ = 1;             // Likewise; see RegressionGuard::tests.
+  bool has_guarded_test_passed_ = false;          // In the latest execution of its command.
+  std::size_t namesakes_ = 1;                     // Likewise; see RegressionGuard::tests.
+  ListWriters pytest_lists_ = ListWriters::none;  // See UsedFiles::pytest_lists.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

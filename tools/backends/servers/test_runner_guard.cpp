@@ -50,9 +50,9 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   }
   if (key.subject.ends_with(".t"))
     std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
-  const TestSources sources(execution.files, output.lines,
-                            std::bind_front(&sim::process::Host::read_file,
-                                            sim::process::Host::of(*execution.test->node)));
+  UsedFiles files = execution.files;
+  files.are_lists_shared = pytest_lists_ == ListWriters::others;
+  const TestSources sources(files, output.lines, file_reader(*execution.test));
   const auto find = [&](const TestScope& scope, TestEvidence evidence) {
     return evidence == TestEvidence::declared ? sources.declares(scope)
                                               : sources.has_selected(scope);
@@ -62,7 +62,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
       (has_passed || !output.cases.empty());
   if (!output.has_failed(key) && control_.failures().guarded_tests == 1) return;
   namesakes_ =
-      std::max(output.count_namesakes(key), sources.count_namesakes({key.subject, suite_of(key)}));
+      output.count_namesakes(key, std::bind_front(&TestSources::count_namesakes, &sources));
   if (output.has_failed(key)) control_.report_guarded_tests(namesakes_);
 }
 

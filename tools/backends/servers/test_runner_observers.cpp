@@ -17,6 +17,10 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
   };
 }
 
+std::string folder_of(sim::process::Host& host, int process) {
+  return host.find_process(process).value_or(sim::process::RunningProcess{}).folder;
+}
+
 }  // namespace
 
 // Records the failed tests of a process that has used only healthy servers. A process without any
@@ -31,14 +35,12 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
       [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
 }
 
-// Adds `execution.progress` and `execution.files` to the receivers of the callbacks of `command`.
+// Adds `execution.progress` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  const auto find_folder = [host](int process) {
-    return host->find_process(process).value_or(sim::process::RunningProcess{}).folder;
-  };
   if (host != nullptr)
-    execution.progress = {find_folder, std::bind_front(&sim::process::Host::read_file, host)};
+    execution.progress = {std::bind_front(&folder_of, std::ref(*host)),
+                          file_reader(*execution.test)};
   const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
     if (!execution.progress_before_outage && follows_server_failure(execution))
       execution.progress_before_outage = execution.progress.failures();
@@ -56,11 +58,26 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
   prepend(command.on_file_created,
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
-  if (host == nullptr || !is_guarded(*execution.test)) return;
-  prepend(command.on_file_read,
-          [&execution](const std::string& path, int) { execution.files.on_file_read(path); });
-  prepend(command.on_file_created, [&execution, find_folder](const std::string& path, int process) {
-    if (is_pytest_list(path)) execution.files.pytest_lists[path] = find_folder(process);
+}
+
+// Sets `execution.files`. Unless the command is guarded, only the keys of Minitest need sources.
+void TestRunner::follow_files(Execution& execution, sim::process::Command& command) {
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  if (host == nullptr) return;
+  const bool has_guard = is_guarded(*execution.test);
+  UsedFiles* files = &execution.files;
+  prepend(command.on_file_read, [this, has_guard, files](const std::string& path, int id) {
+    if (has_guard || path.ends_with(".rb")) files->on_file_read(path, id);
+    // A node starts without a list, so its set-up has written this one.
+    if (pytest_lists_ == ListWriters::none && is_pytest_list(path))
+      pytest_lists_ = ListWriters::others;
+  });
+  prepend(command.on_file_created, [this, has_guard, files, host](const std::string& path, int id) {
+    if (!is_pytest_list(path)) return;
+    if (pytest_lists_ != ListWriters::others)
+      pytest_lists_ = has_guard ? ListWriters::guarded_command : ListWriters::others;
+    files->pytest_lists[path] = folder_of(*host, id);
+    ++files->pytest_sessions;
   });
 }
 
@@ -90,16 +107,15 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   TestSteps& steps =
       execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
                                                             command.arguments, command.environment},
-                              std::bind_front(&TestRunner::read_output, this, std::cref(test)),
-                              std::bind_front(&sim::process::Host::read_file, &host),
-                              [this, &test](const protocols::ViolationKey& key) {
+                              std::bind_front(&TestRunner::read_output, this, std::cref(execution)),
+                              file_reader(test), [this, &test](const protocols::ViolationKey& key) {
                                 return control_.failures().is_known(test.name, key);
                               });
   prepend(command.on_output,
           [&](int, std::string_view bytes) { steps.on_output(bytes, host.last_writer()); });
   command.on_exec = [&](const sim::process::ExecutedProgram& program) {
     execution.last_exec = world_.now();
-    execution.failed_before_exec = read_output(test, execution.output, {}).failed;
+    execution.failed_before_exec = read_output(execution, execution.output, {}).failed;
     steps.on_exec(program);
   };
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);

@@ -64,12 +64,19 @@ std::string TestRunner::failure_text(const ReportedTest* test,
                 : "it did not end within " + sim::duration_text(plan_.timeout) + " (tests.timeout)";
 }
 
-TestOutput TestRunner::read_output(const Test& test, std::string_view text,
+FileReader TestRunner::file_reader(const Test& test) {
+  return [host = sim::process::Host::of(*test.node)](const std::string& path) {
+    return host != nullptr ? host->read_file(path) : std::nullopt;
+  };
+}
+
+TestOutput TestRunner::read_output(const Execution& execution, std::string_view text,
                                    const std::set<std::string>& reports) const {
-  const sim::process::Host* host = sim::process::Host::of(*test.node);
-  const TestFiles files{reports, [host](const std::string& path) {
-                          return host != nullptr ? host->read_file(path) : std::nullopt;
-                        }};
+  const UsedFiles used{execution.files.sources};
+  const std::vector<std::string> no_lines;
+  const TestSources sources(used, no_lines, file_reader(*execution.test));
+  const TestFiles files{reports, file_reader(*execution.test),
+                        std::bind_front(&TestSources::declares, &sources)};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;
@@ -80,9 +87,12 @@ void TestRunner::note_ignored_failure(const Execution& execution, TestOutput out
                                       bool is_excused) {
   Test& test = *execution.test;
   const ReportedTest* failed = output.failed.empty() ? nullptr : &output.failed.front();
-  const std::string text = test.name + " succeeded, but reports that " +
-                           (failed != nullptr ? failed->name + " failed" : "it stopped early") +
-                           "; it must exit with the test runner's status";
+  const std::string text =
+      test.name + " succeeded, but " +
+      (failed != nullptr
+           ? "reports that " + failed->name + " failed; it must exit with the test runner's status"
+           : "its runner stopped early; no test may end its process, and the command must exit "
+             "with the test runner's status");
   test.is_failing = is_excused;
   test.has_excused_failure |= is_excused;
   if (!is_excused) unmet_.insert(test.name + ", without a failed test");
@@ -104,7 +114,7 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
 
 TestOutput TestRunner::read_output_before_outage(const Execution& execution) const {
   TestOutput output =
-      read_output(*execution.test, execution.output_before_outage.value_or(execution.output), {});
+      read_output(execution, execution.output_before_outage.value_or(execution.output), {});
   const std::optional<UnsummarizedFailures>& early = execution.progress_before_outage;
   output.add(early ? *early : execution.progress.failures());
   return output;
@@ -196,7 +206,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
 void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& output) const {
   if (output.failed.empty() && !output.is_incomplete) return;
   const auto [text, reports] = execution.passed_runners.other_output();
-  const TestOutput other = read_output(*execution.test, text, reports);
+  const TestOutput other = read_output(execution, text, reports);
   if (!other.failed.empty() || other.is_incomplete) return;
   output.failed.clear();
   output.is_incomplete = false;
@@ -205,7 +215,7 @@ void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& ou
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  TestOutput output = read_output(test, execution.output, execution.reports);
+  TestOutput output = read_output(execution, execution.output, execution.reports);
   if (status && status->is_success()) drop_quoted_failures(execution, output);
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);

@@ -1,6 +1,7 @@
 #pragma once
 // Compares the name that a runner prints for a test with the titles of a test and of its suites.
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ struct TestScope {
   std::string suite = {};  ///< If it is empty, `name` is a full name, or a title in any suite.
   bool is_nested = false;  ///< It includes the suites inside `suite`, which may also be a file.
 };
+
+using TestPredicate = std::function<bool(const TestScope&)>;
 
 /// A test as its source file declares it, or as an outline lists it.
 struct TestPath {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <utility>
 
 #include "tools/backends/servers/javascript_runners.hpp"
@@ -21,17 +22,26 @@ const RunnerSpec& pytest_spec() {
   return *std::ranges::find(runner_specs(), "pytest", &RunnerSpec::command);
 }
 
-// Returns true if the summaries show that `declared` tests have run. Generated tests add to their
-// numbers, and would make up for excluded ones if the runner does not report its filter.
-bool counts_all_tests(const Lines& lines, std::uint64_t declared) {
-  std::uint64_t total = 0;
-  bool may_be_filtered = false;
-  for (const RunnerSpec& spec : runner_specs()) {
-    const std::uint64_t count = spec.count_tests(lines);
-    total += count;
-    may_be_filtered |= count > 0 && !spec.reports_filter;
+struct PytestTotals {
+  std::uint64_t sessions;
+  std::uint64_t passes;
+};
+
+// A session that is stopped prints the reason between exclamation marks before its summary. The
+// quietest format has no summary, but ends its progress with 100%.
+PytestTotals count_complete_sessions(const Lines& lines) {
+  static const LogPattern progress("^(\\.+) +\\[ *[0-9]+%]$"), banner(" !+$");
+  PytestTotals summaries{0, pytest_spec().count_tests(lines)}, dots{0, 0};
+  bool follows_banner = false;
+  for (const std::string& line : lines) {
+    summaries.sessions += pytest_spec().count.match(line) && !follows_banner;
+    follows_banner = banner.match(line).has_value();
+    if (const std::optional<std::string> marks = progress.match(line)) {
+      dots.sessions += line.ends_with("[100%]");
+      dots.passes += marks->size();
+    }
   }
-  return may_be_filtered ? total == declared : total >= declared;
+  return {std::max(summaries.sessions, dots.sessions), std::max(summaries.passes, dots.passes)};
 }
 
 // The list has paths from the root of the project, and the output has them from the current folder.
@@ -54,13 +64,13 @@ bool is_pytest_list(const std::string& path) {
   return path.ends_with(kPytestList) && path.ends_with(std::string(kPytestCache) + kPytestList);
 }
 
-void UsedFiles::on_file_read(const std::string& path) {
+void UsedFiles::on_file_read(const std::string& path, int process) {
   static const LogPattern source("\\.(pyc?|rb|[cm]?[jt]sx?)$"),
       library("/(node_modules|lib/python[0-9.]*|lib/ruby|gems|rubygems-integration|share/nodejs)/"),
       compiled("^(.*/)__pycache__/([^./]+)\\.[^/]*$");
   if (!source.match(path) || library.match(path)) return;
   const std::vector<std::string> parts = compiled.groups(path);
-  sources.insert(parts.empty() ? path : parts[1] + parts[2] + ".py");
+  sources[parts.empty() ? path : parts[1] + parts[2] + ".py"].insert(process);
 }
 
 TestSources::TestSources(const UsedFiles& files, const Lines& lines, FileReader read_file)
@@ -79,7 +89,7 @@ const DeclaredTests& TestSources::declared() const {
       named.push_back('/' + file->substr(prefix.groups(*file).front().size()));
   }
   std::map<std::string, std::string> sources;
-  for (const std::string& path : files_.sources) {
+  for (const std::string& path : std::views::keys(files_.sources)) {
     const auto is_its_name = [&](const std::string& name) {
       return path.ends_with(name) || path.ends_with(' ' + name.substr(1));
     };
@@ -96,16 +106,40 @@ bool TestSources::declares(const TestScope& scope) const {
                              [&](const TestPath& test) { return test.is_in(wanted); });
 }
 
+// Returns true if the summaries show that all declared tests have run. Generated and repeated tests
+// add to their numbers, and would make up for excluded ones if a runner does not report its filter.
+bool TestSources::counts_all_tests() const {
+  std::uint64_t total = 0;
+  std::ptrdiff_t silent_runs = 0;
+  for (const RunnerSpec& spec : runner_specs()) {
+    total += spec.count_tests(lines_);
+    const auto is_summary = [&](const std::string& line) { return !!spec.count.match(line); };
+    if (!spec.reports_filter) silent_runs += std::ranges::count_if(lines_, is_summary);
+  }
+  const std::vector<TestPath>& tests = declared().tests;
+  const auto may_repeat = [&](const TestPath& test) {
+    return silent_runs > 1 && files_.sources.at(test.file).size() > 1;
+  };
+  if (silent_runs == 0) return total >= tests.size();
+  return total == tests.size() && std::ranges::none_of(tests, may_repeat);
+}
+
 bool TestSources::has_selected(const TestScope& scope) const {
+  static const LogPattern deselection("[1-9][0-9]* deselected");
   const std::string name = scope.is_nested ? scope.suite + "::" : scope.name;
   // pytest-xdist leaves the list empty.
   if (!collected_.empty() && name.find(".py::") != name.npos) {
-    return std::ranges::any_of(collected_, [&](const std::string& each) {
+    const auto is_wanted = [&](const std::string& each) {
       return scope.is_nested ? each.starts_with(name) : each == name;
-    });
+    };
+    if (std::ranges::none_of(collected_, is_wanted)) return false;
+    const auto [sessions, passes] = count_complete_sessions(lines_);
+    if (!files_.are_lists_shared && sessions >= files_.pytest_sessions &&
+        passes >= collected_.size())
+      return true;
   }
-  return !declared().has_focus && declares(scope) &&
-         counts_all_tests(lines_, declared().tests.size());
+  return !has_match(lines_, deselection) && !declared().has_focus && declares(scope) &&
+         counts_all_tests();
 }
 
 std::size_t TestSources::count_namesakes(const TestScope& scope) const {

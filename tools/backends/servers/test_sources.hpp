@@ -19,12 +19,14 @@ bool is_pytest_list(const std::string& path);
 /// The files that one execution of a command has used.
 struct UsedFiles {
   /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries.
-  void on_file_read(const std::string& path);
+  void on_file_read(const std::string& path, int process);
 
-  std::set<std::string> sources;
+  std::map<std::string, std::set<int>> sources = {};  ///< The processes that have read each.
   /// The written files that satisfy is_pytest_list(), each with the current folder of its writer,
-  /// in the terms of the FileReader. The node had none when it started; see hidden_paths().
-  std::map<std::string, std::string> pytest_lists;
+  /// in the terms of the FileReader. pytest adds to these lists, and never removes a test.
+  std::map<std::string, std::string> pytest_lists = {};
+  std::size_t pytest_sessions = 0;  ///< The number of times that it has written one.
+  bool are_lists_shared = false;    ///< Another command may have added to them.
 };
 
 class TestSources {
@@ -35,8 +37,9 @@ class TestSources {
   /// Returns true if a source file declares a test of `scope`; see declared_tests().
   bool declares(const TestScope& scope) const;
 
-  /// Returns true if pytest has collected a test of `scope`. Without its list, such a test must be
-  /// declared, and the summaries must count all declared tests.
+  /// Returns true if pytest has collected a test of `scope`, and the output accounts for all that
+  /// it has collected. Otherwise, such a test must be declared, and the summaries must count all
+  /// declared tests.
   bool has_selected(const TestScope& scope) const;
 
   /// Returns the number of collected, or else declared, tests of `scope`, if numbers in names are
@@ -45,6 +48,7 @@ class TestSources {
 
  private:
   const DeclaredTests& declared() const;
+  bool counts_all_tests() const;
 
   const UsedFiles& files_;
   const std::vector<std::string>& lines_;
