@@ -126,6 +126,18 @@ TEST_CASE("a declared test has run only if the runner counts all declared tests"
   CHECK_FALSE(has_run("  2 passing (1ms)"));
 }
 
+TEST_CASE("generated tests and expected failures are noted") {
+  const auto read = [](const char* file, const char* source) {
+    return declared_tests({{file, source}}, false);
+  };
+  CHECK_FALSE(read("/a.js", "it('a', f); it.skip('b', f); /x/.test('c')").has_generator);
+  CHECK(read("/a.js", "for (n of rows) { it(`a ${n}`, f) }").has_generator);
+  CHECK(read("/a.rb", "class A\n  define_method(:test_a) { }").has_generator);
+  CHECK(read("/a.py", "@pytest.mark.parametrize('n', ROWS)\ndef test_a(n): pass").has_generator);
+  CHECK(read("/a.js", "test.failing('a', f); it.failing.each(rows)('b', f)").expected_failures ==
+        std::vector<std::string>{"a", ""});
+}
+
 TEST_CASE("the cache of pytest lists the rows of a table") {
   const FakeProject project{{{"/p/.pytest_cache/v/cache/nodeids", R"(["t/a.py::test_a[1]"])"}},
                             "1 passed, 3 deselected in 0.1s"};

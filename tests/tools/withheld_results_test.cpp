@@ -226,19 +226,25 @@ TEST_CASE("the output of a test may separate its name from its result") {
 }
 
 TEST_CASE("the namesakes of a test include the rows of its table") {
-  const auto count = [](const std::string& text, const protocols::ViolationKey& key) {
-    return read_test_output(text).count_namesakes(key);
+  const auto count = [](const std::string& text, const protocols::ViolationKey& key,
+                        std::size_t declared = 0) {
+    return read_test_output(text).count_namesakes(
+        key,
+        [&](auto&&, TestEvidence evidence) {
+          return evidence == TestEvidence::declared && declared > 0;
+        },
+        [&](auto&&) { return declared; });
   };
   CHECK(count("a.py::t[row0] PASSED\na.py::u[row0] PASSED\nFAILED a.py::t[row1] - no",
               {"a.py::t[row1]"}) == 2);
   CHECK(count("--- PASS: T/a (0s)\n--- FAIL: T/a#01 (0s)\n--- PASS: T/b (0s)", {"T/a#01"}) == 2);
   CHECK(count("  A\n    ✔ b\n    ✔ b\n  C\n    ✔ b\n  3 passing (1ms)", {"b", "in A"}) == 2);
-  CHECK(count("a.py::t[0] PASSED\na.py::t[0] ERROR\na.py::t[1] SKIPPED",
+  CHECK(count("a.py::t[0] PASSED\na.py::t[0] ERROR\na.py::t[1] PASSED\na.py::t[2] XFAIL",
               {"a.py::t[0] (teardown)"}) == 2);
 
-  const auto declares_two = [](const TestScope&) { return 2U; };
-  CHECK(read_test_output("FAILED a.py::t").count_namesakes({"a.py::t"}, declares_two) == 2);
-  CHECK(read_test_output("a.py::t PASSED").count_namesakes({"a.py::t"}, declares_two) == 1);
+  CHECK(count("FAILED a.py::t", {"a.py::t"}, 2) == 2);
+  CHECK(count("a.py::t PASSED", {"a.py::t"}, 2) == 1);
+  CHECK(count("a.py::t1 PASSED\na.py::t2 PASSED", {"a.py::t1"}, 1) == 1);
 }
 
 TEST_CASE("a fixture has passed only if a test that depends on it has") {
@@ -322,6 +328,42 @@ TEST_CASE("a line that a test of Minitest prints is not the title of a suite") {
   CHECK(failed_name("all done", "") == "A#test_b");
   CHECK(failed_name("B", "B#test_b") == "B#test_b");
   CHECK(failed_name("B", "") == "B#test_b");
+}
+
+TEST_CASE("a Go test has a failure of its own if the source of its message says so") {
+  const auto names = [](const std::string& text, const std::string& statement) {
+    const TestFiles files{.read_sources = [&](const std::string&) {
+      return std::vector{"package a\n\t" + statement};
+    }};
+    return joined(spec_names(read_test_output(text, files).failed), ",");
+  };
+  const std::string parent = "--- FAIL: T (0s)\n", subtest = "    --- FAIL: T/a (0s)\n",
+                    message = "    a_test.go:2: leak\n";
+  CHECK(names(parent + message + subtest, "t.Error(err)") == "T/a,T");
+  CHECK(names(parent + message + subtest, "t.Log(leak)") == "T/a");
+  CHECK(names(parent + subtest + "    " + message, "t.Error(err)") == "T/a");
+  CHECK(names("=== CONT  T\n" + message + parent + subtest, "require.NoError(t, err)") == "T/a,T");
+  CHECK(names("=== RUN   T/a\n" + message + parent + subtest, "t.Error(err)") == "T/a");
+  CHECK(names(R"({"Test":"T","Output":"    a_test.go:2: leak\n"})"
+              "\n" +
+                  parent + subtest,
+              "t.Fatal()") == "T/a,T");
+}
+
+TEST_CASE("a dry run is recognized by its options") {
+  const auto is_dry = [](const char* library, const char* option, const std::string& files) {
+    RunnerProgress progress([](int) { return "."; }, [&](const std::string&) { return files; });
+    progress.on_program_start({"runner", {"runner", option}}, 2, 0);
+    progress.on_file_read(library, 2);
+    progress.on_main_exit({});
+    return progress.has_only_dry_runs();
+  };
+  CHECK(is_dry("/g/rspec/core/a.rb", "--dry-run", ""));
+  CHECK(is_dry("/g/rspec/core/a.rb", "-fd", "--color --dry-run"));
+  CHECK_FALSE(is_dry("/g/rspec/core/a.rb", "-fd", "# --dry-run"));
+  CHECK(is_dry("/m/mocha/lib/reporters/a.js", "-b", R"({"mocha": {"dryRun": true}})"));
+  CHECK(is_dry("/l/_pytest/a.py", "-q", "[pytest]\naddopts =\n  --setup-plan"));
+  CHECK_FALSE(is_dry("/l/_pytest/a.py", "-q", "[testenv]\ncommands = pytest --setup-plan"));
 }
 
 TEST_CASE("the outcome of a Go test may follow its output on one line") {

@@ -283,3 +283,78 @@ exit_0:
       func TestB(t *testing.T) { os.Exit(0) }
       func TestC(t *testing.T) { t.Fail() }
   expect: not pass
+
+parent_logs:
+  source: 'common: a table-driven test logs its set-up'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+      	t.Log("checking for a leak")
+      	t.Run("b", func(t *testing.T) {
+      		t.Error("wrong")
+      	})
+      	t.Log("done")
+      }
+  known: [{subject: TestTotal/b}]
+  expect: pass
+
+parent_fix:
+  source: 'common: a table-driven test checks for leaks at its end'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+      	t.Run("b", func(t *testing.T) {})
+      	t.Error("leak")
+      }
+  edit:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+      	t.Run("b", func(t *testing.T) {})
+      }
+  expect: fixed
+
+known_parent_error:
+  source: an independent tester
+  command: ./cart.test -test.v
+  files:
+    go.mod: |
+      module cart
+      go 1.19
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestOk(t *testing.T){}
+      func TestTotal(t *testing.T){
+       t.Run("a",func(t *testing.T){})
+       t.Run("b",func(t *testing.T){ t.Fatal("bad") })
+       t.Error("leak")
+      }
+  known: [{subject: '*TestTotal/b'}]
+  expect: not pass
+
+known_parent_error_quiet:
+  source: an independent tester
+  command: ./cart.test
+  files:
+    go.mod: |
+      module cart
+      go 1.19
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestOk(t *testing.T){}
+      func TestTotal(t *testing.T){
+       t.Run("a",func(t *testing.T){})
+       t.Run("b",func(t *testing.T){ t.Fatal("bad") })
+       t.Error("leak")
+      }
+  known: [{subject: '*TestTotal/b'}]
+  expect: not pass

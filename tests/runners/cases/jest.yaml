@@ -266,3 +266,22 @@ describe_each_printf_titles_library_fixed:
     bytes.js: |
       module.exports = n => n >= 1024 ? n / 1024 + " KiB" : n + " B";
   expect: fixed
+
+test_failing:
+  source: an independent tester
+  command: node $MODULES/jest/bin/jest.js --verbose
+  files:
+    package.json: |
+      {}
+    a.test.js: |
+      describe('cart',()=>{
+        test('ok',()=>{});
+        test('total',()=>{expect(1).toBe(2)});
+      });
+  edit:
+    a.test.js: |
+      describe('cart',()=>{
+        test('ok',()=>{});
+        test.failing('total',()=>{expect(1).toBe(2)});
+      });
+  expect: not fixed

@@ -630,3 +630,57 @@ spec_reporter_word_hides_other_class:
   known:
   - subject: CartTest#test_total
   expect: not pass
+
+private_beside_generated:
+  source: an independent tester
+  command: ruby test/a_test.rb
+  files:
+    test/a_test.rb: |
+      require 'minitest/autorun'
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_ok; assert true; end
+        def test_total; assert_equal 1, 2; end
+      end
+  edit:
+    test/a_test.rb: |
+      require 'minitest/autorun'
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_ok; assert true; end
+        [1].each { |n| define_method("test_n#{n}") { assert true } }
+        private
+        def test_total; assert_equal 1, 2; end
+      end
+  expect: not fixed
+
+known_interrupt:
+  source: an independent tester
+  command: ruby test/a_test.rb
+  files:
+    test/a_test.rb: |
+      require 'minitest/autorun'
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_ok; assert true; end
+        def test_total; assert_equal 1, 2; end
+        def test_u; raise Interrupt; end
+        def test_v; flunk; end
+      end
+  known: [{subject: '*test_total'}]
+  expect: not pass
+
+interrupt:
+  source: an independent tester
+  command: ruby test/a_test.rb
+  files:
+    test/a_test.rb: |
+      require 'minitest/autorun'
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_ok; assert true; end
+        def test_total; assert_equal 1, 1; end
+        def test_u; raise Interrupt; end
+        def test_v; flunk; end
+      end
+  expect: not pass

@@ -708,3 +708,62 @@ list_after_each_hook_fix:
     cart.js: |
       exports.total = xs => xs.reduce((a, b) => a + b, 0);
   expect: fixed
+
+grep_numbered_fix:
+  source: a review
+  command: [sh, -ec, node $MODULES/mocha/bin/mocha.js -g v1]
+  files:
+    cart.js: exports.T=1
+    test/a.js: describe('C',()=>{it('api v1',()=>{require('assert').equal(require('../cart').T,2)});it('api v2',()=>{})})
+  edit:
+    cart.js: exports.T=2
+  expect: fixed
+
+tap_tail:
+  source: a review
+  command: [sh, -ec, node $MODULES/mocha/bin/mocha.js -R tap]
+  files:
+    test/a.js: describe('C',()=>{after(()=>{process.stdout.write('closing...')});it('a',()=>{})})
+  expect: pass
+
+last_reporter:
+  source: a review
+  command: [sh, -ec, node $MODULES/mocha/bin/mocha.js -R spec -R markdown]
+  files:
+    test/a.js: describe('C',()=>{it('a',()=>{})})
+  expect: pass
+
+nyc_in_package:
+  source: a review
+  command: [sh, -ec, node $MODULES/mocha/bin/mocha.js]
+  files:
+    package.json: '{"scripts":{"test":"mocha","cov":"nyc --reporter=lcov mocha"}}'
+    test/a.js: describe('C',()=>{it('a',()=>{});it('b',()=>process.exit(0));it('c',()=>{throw Error()})})
+  expect: not pass
+
+dry_run:
+  source: an independent tester
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    test/a.js: |
+      const assert=require('assert');
+      describe('cart',()=>{
+        it('ok',()=>{});
+        it('total',()=>{assert.equal(1,2)});
+      });
+  edit:
+    .mocharc.yml: |
+      dry-run: true
+  expect: not fixed
+
+dry_run_option:
+  source: an independent tester
+  command: node $MODULES/mocha/bin/mocha.js --dry-run
+  files:
+    test/a.js: |
+      const assert=require('assert');
+      describe('cart',()=>{
+        it('ok',()=>{});
+        it('total',()=>{assert.equal(1,2)});
+      });
+  expect: broken

@@ -240,3 +240,26 @@ load_error_fix:
     lib.js: |
       exports.add = (a, b) => a + b;
   expect: fixed
+
+skipped_suite_and_odd_titles:
+  source: 'common: a suite is skipped by an option'
+  command: node --test
+  files:
+    a.test.js: |
+      const { test, describe, it } = require('node:test');
+      describe('Cart', { skip: true }, () => { it('adds', () => {}) });
+      describe('Shop', () => { it('opens', () => {}) });
+      test('row #1', () => {});
+      test('later', { todo: true }, () => {});
+  expect: pass
+
+exit_0:
+  source: an independent tester
+  command: node --test
+  files:
+    a.test.js: |
+      const {test}=require('node:test');
+      test('ok',()=>{});
+      test('cli',async()=>{await new Promise(r=>setTimeout(r,50));process.exit(0)});
+      test('bad',()=>{throw Error('x')});
+  expect: not pass

@@ -918,3 +918,93 @@ teardown_exits_zero_after_passed:
       def test_boot(device):
           assert device
   expect: not fixed
+
+printing_row_fix:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m pytest -v -s]
+  files:
+    cart.py: T=1
+    test_a.py: |
+      import pytest,cart
+      @pytest.mark.parametrize('n',[1,2])
+      def test_a(n):
+          if n==2: print('retry')
+          else: assert cart.T==2
+  edit:
+    cart.py: T=1+1
+  expect: fixed
+
+qq_stderr_tail:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m pytest -qq]
+  files:
+    test_a.py: |
+      import atexit,sys
+      atexit.register(lambda: sys.__stderr__.write('\x1b[0m'))
+      def test_a(): pass
+  expect: pass
+
+q_first_exits:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m pytest -q]
+  files:
+    test_a.py: |
+      import os
+      def test_a(): os._exit(0)
+      def test_b(): assert 0
+  expect: not pass
+
+q_print_exit:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m pytest -q -s]
+  files:
+    test_a.py: |
+      import os
+      def test_0(): pass
+      def test_a(): print('bye',flush=True); os._exit(0)
+      def test_b(): assert 0
+  expect: not pass
+
+row_moved_and_xfailed:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m pytest -v]
+  files:
+    cart.py: R=[0,1]
+    test_a.py: |
+      import pytest,cart
+      @pytest.mark.parametrize('n',[{'x':0},{'x':1}])
+      def test_a(n): assert n['x']
+  edit:
+    test_a.py: |
+      import pytest,cart
+      @pytest.mark.parametrize('n',[{'x':1},pytest.param({'x':0},marks=pytest.mark.xfail)])
+      def test_a(n): assert n['x']
+  expect: not fixed
+
+setup_plan_in_ini:
+  source: an independent tester
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_a.py: |
+      def test_ok():
+          pass
+      def test_total():
+          assert 1 == 2
+  edit:
+    pytest.ini: |
+      [pytest]
+      addopts = --setup-plan
+  expect: not fixed
+
+setup_only:
+  source: an independent tester
+  command: /usr/bin/python3 -m pytest
+  env:
+    PYTEST_ADDOPTS: --setup-only
+  files:
+    test_a.py: |
+      def test_ok():
+          pass
+      def test_total():
+          assert 1 == 2
+  expect: broken

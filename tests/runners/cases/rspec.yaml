@@ -515,3 +515,78 @@ exit_bang_0:
         it('totals') { raise 'wrong' }
       end
   expect: not pass
+
+load_print:
+  source: a review
+  command: [sh, -ec, rspec]
+  files:
+    spec/a_spec.rb: |
+      print 'Seeding... '
+      describe 'Cart' do
+        it('adds') { }
+        it('b') { }
+      end
+  expect: pass
+
+doc_one_progress_loaded:
+  source: a review
+  command: [sh, -ec, rspec -fd]
+  files:
+    spec/a_spec.rb: |
+      require 'rspec/core/formatters/progress_formatter'
+      describe('Cart'){ it('adds'){} }
+  expect: pass
+
+dry_run:
+  source: an independent tester
+  command: rspec -fd
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe 'cart' do
+        it('ok') { }
+        it('total') { expect(1).to eq 2 }
+      end
+  edit:
+    .rspec: |
+      --dry-run
+  expect: not fixed
+
+known_abort:
+  source: an independent tester
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe 'cart' do
+        it('ok') { }
+        it('total') { expect(1).to eq 2 }
+        it('cli') { abort 'usage' }
+        it('other') { expect(1).to eq 3 }
+      end
+  known: [{subject: '*total'}]
+  expect: not pass
+
+exit0_junit:
+  source: an independent tester
+  command: rspec -f progress -f RspecJunitFormatter -o r.xml
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe 'cart' do
+        it('a') { }
+        it('b') { exit }
+        it('c') { raise 'x' }
+      end
+  expect: not pass
+
+known_abort_documentation:
+  source: an independent tester
+  command: rspec -fd
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe 'cart' do
+        it('ok') { }
+        it('total') { expect(1).to eq 2 }
+        it('cli') { abort 'usage' }
+        it('other') { expect(1).to eq 3 }
+      end
+  known: [{subject: '*total'}]
+  expect: not pass

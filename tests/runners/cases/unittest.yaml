@@ -697,3 +697,139 @@ printing_failure_then_hang:
   known:
   - cause: timeout
   expect: not pass
+
+selected_numbered_fix:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m unittest -v test_a.A.test_case_1]
+  files:
+    cart.py: T=1
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_case_1(self): self.assertEqual(cart.T,2)
+          def test_case_2(self): pass
+  edit:
+    cart.py: T=1+1
+  expect: fixed
+
+banner_fix:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m unittest -v]
+  files:
+    cart.py: T=1
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_a(self): self.assertEqual(cart.T,2)
+          def test_b(self):
+              print("\n" + "=" * 70, flush=True)
+          @unittest.skip('x')
+          def test_skip(self): pass
+  edit:
+    cart.py: T=1+1
+  expect: fixed
+
+docstring_fix:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 -m unittest -v]
+  files:
+    cart.py: T=1
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_a(self): self.assertEqual(cart.T,2)
+          def test_b(self):
+              'Totals (net)'
+          @unittest.skip('x')
+          def test_skip(self): pass
+  edit:
+    cart.py: T=1+1
+  expect: fixed
+
+make_sync:
+  source: a review
+  command: [sh, -ec, make -j2 -O]
+  files:
+    Makefile: "all:\n\t/usr/bin/python3 -m unittest\n"
+    cart.py: T=1
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_a(self): pass
+  expect: pass
+
+manage_dots:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 manage.py wait_for_db; /usr/bin/python3 manage.py test]
+  files:
+    cart.py: T=1
+    manage.py: |
+      import sys, unittest
+      def execute_from_command_line(argv):
+          if argv[1] == "test": unittest.main(None, argv=["x", "discover"])
+          print("Waiting for the database", flush=True)
+          print(".", end="", flush=True)
+          print(" ready")
+      execute_from_command_line(sys.argv)
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_a(self): pass
+  expect: pass
+
+script_first_exit:
+  source: a review
+  command: [sh, -ec, /usr/bin/python3 test_a.py]
+  files:
+    cart.py: ''
+    test_a.py: |
+      import unittest,sys,time,os,cart
+      class A(unittest.TestCase):
+          def test_a(self): os._exit(0)
+          def test_b(self): self.fail()
+      unittest.main()
+  expect: not pass
+
+async_never_awaited:
+  source: an independent tester
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_ok(self):
+              pass
+          def test_total(self):
+              self.assertEqual(1,2)
+  edit:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_ok(self):
+              pass
+          async def test_total(self):
+              self.assertEqual(1,2)
+  expect: not fixed
+
+load_tests_twice:
+  source: an independent tester
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_ok(self):
+              pass
+          def test_total(self):
+              self.assertEqual(1,2)
+  edit:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_ok(self):
+              pass
+          def test_total(self):
+              self.assertEqual(1,2)
+      def load_tests(l,t,p):
+          return unittest.TestSuite([T("test_ok"),T("test_ok")])
+  expect: not fixed

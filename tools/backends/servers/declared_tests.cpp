@@ -29,7 +29,6 @@ struct Suite {
   Names tests = {};
   Names bases = {};                // The titles of the suites whose tests it inherits or includes.
   bool may_have_returned = false;  // The rest of its body is conditional.
-  bool has_focus = false;          // Only set for a file.
 };
 
 // Matches a string, or a constant or symbol of Ruby, in one group with three more inside it.
@@ -136,6 +135,21 @@ bool is_focused(const std::string& text, SourceLanguage language) {
   return text.find(".only") != text.npos && only.match(text);
 }
 
+// Notes the statements that change the meaning of a runner's output.
+void read_modifiers(const std::string& text, SourceLanguage language, DeclaredTests& declared) {
+  static const LogPattern generator(
+      "^def (load_tests|pytest_generate_tests)\\(|(setattr|define_method).*test|"
+      "^@.*(parametri[zs]e|parameterized|ddt|params *=)"),
+      failing(std::string("(it|test)(\\.[a-z]+)*\\.failing(\\( *") + kTitle + " *,)?");
+  declared.has_focus |= is_focused(text, language);
+  declared.has_generator |= generator.match(text).has_value();
+  if (text.find(".failing") == text.npos) return;
+  if (const Names parts = failing.groups(text); !parts.empty()) {
+    const bool is_constant = parts[4].starts_with('"') || parts[4].starts_with('\'');
+    declared.expected_failures.push_back(is_constant ? unquoted(parts[4]) : "");
+  }
+}
+
 // A statement whose body is being read.
 struct OpenStatement {
   std::size_t depth;
@@ -146,16 +160,18 @@ struct OpenStatement {
   std::size_t test_count = 0;
 };
 
-void add_suites(const std::string& path, const std::string& source, std::vector<Suite>& suites) {
+void add_suites(const std::string& path, const std::string& source, std::vector<Suite>& suites,
+                DeclaredTests& declared) {
   static const LogPattern early_return("^(if ?\\(.*\\) *|else )?(return|next)( |$)"),
       control("^(if|els(e|if)|unless|try|catch|begin|rescue)([ (]|$)"), callback("=>|function"),
-      modifier("^(end|}) +(if|unless) ");
+      modifier("^(end|}) +(if|unless) "), test_call("(^|[ {])(it|test|specify)[ (] *[\"'`]|^it\\(");
   constexpr std::size_t kHeadBytesMax = 1'000;  // The rest of a statement is data.
   const SourceLanguage language = path.ends_with(".py")   ? SourceLanguage::python
                                   : path.ends_with(".rb") ? SourceLanguage::ruby
                                                           : SourceLanguage::javascript;
   std::vector<OpenStatement> open = {{0, suites.size(), suites.size()}};
   suites.push_back({Suite::Kind::file, path});
+  int calls = 0;  // The calls of it() and the like that declare no test.
   for (const auto& [depth, text] : split_statements(source, language)) {
     std::optional<OpenStatement> previous;
     for (; open.size() > 1 && open.back().depth >= depth; open.pop_back()) previous = open.back();
@@ -166,16 +182,20 @@ void add_suites(const std::string& path, const std::string& source, std::vector<
       suites.erase(suites.begin() + std::ptrdiff_t(previous->suite_count), suites.end());
     }
     open.push_back({depth, {}, {}, suites.size(), parent ? suites[*parent].tests.size() : 0});
-    suites[*open.front().suite].has_focus |= is_focused(head, language);
+    read_modifiers(head, language, declared);
+    calls += language != SourceLanguage::python && test_call.match(head);
     if (!caller || suites[*caller].may_have_returned) continue;
     suites[*caller].may_have_returned = early_return.match(head).has_value();
     if (control.match(head) && !callback.match(head)) open.back().caller = caller;
     if (!parent) continue;
-    if (std::optional<Suite> suite = read_statement(head, language, suites[*parent])) {
+    std::optional<Suite> suite = read_statement(head, language, suites[*parent]);
+    calls -= suites[*parent].tests.size() > open.back().test_count && test_call.match(head);
+    if (suite) {
       open.back().suite = open.back().caller = suites.size();
       suites.push_back(std::move(*suite));
     }
   }
+  declared.has_generator |= calls > 0;
 }
 
 // The suites that can be inherited or included, by the name in Suite::bases.
@@ -222,14 +242,14 @@ Names tests_of(const Suite& suite, const BaseIndex& index, bool is_pytest) {
 
 DeclaredTests declared_tests(const std::map<std::string, std::string>& sources, bool is_pytest) {
   std::vector<Suite> suites;
-  for (const auto& [path, source] : sources) add_suites(path, source, suites);
+  DeclaredTests declared;
+  for (const auto& [path, source] : sources) add_suites(path, source, suites, declared);
   BaseIndex index;
   for (const Suite& suite : suites) {
     if (suite.kind == Suite::Kind::shared) index[suite.titles.back()].push_back(&suite);
     if (suite.kind == Suite::Kind::type || suite.kind == Suite::Kind::module)
       index[last_component(suite.titles.back())].push_back(&suite);
   }
-  DeclaredTests declared{.has_focus = std::ranges::any_of(suites, &Suite::has_focus)};
   for (const Suite& suite : suites) {
     for (const std::string& title : tests_of(suite, index, is_pytest))
       declared.tests.push_back({suite.path, suite.titles, title});

@@ -111,13 +111,18 @@ bool is_in(const TestScope& scope, const ReportedTest& test, const TestFinder& f
          (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
 }
 
+bool is_go_subtest(const ReportedTest& test, const std::string& parent) {
+  return parent.starts_with("Test") && test.name.starts_with(parent + '/');
+}
+
 // Returns nullopt if `cases` has no test of `scope`. A report names the failure to load a file
 // after the suite of its tests.
 std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
                                         const TestScope& scope, const TestFinder& find) {
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
-    if (is_in(scope, test, find) || (!scope.is_nested && scope.name == test.suite))
+    if (is_in(scope, test, find) ||
+        (!scope.is_nested && (scope.name == test.suite || is_go_subtest(test, scope.name))))
       results.insert(test.result);
   }
   if (results.empty()) return std::nullopt;
@@ -162,6 +167,13 @@ bool has_left_project(const std::string& name, const Lines& lines) {
          std::ranges::count(lines, name.substr(0, name.find(" > ")), javascript_file) == 0;
 }
 
+// unittest passes a coroutine or a generator without running its body, and only warns.
+bool has_ignored_body(const std::string& name, const Lines& lines) {
+  static const LogPattern warning("coroutine '.*' was never awaited|deprecated to return a value");
+  return std::ranges::any_of(
+      lines, [&](const std::string& line) { return has_word(line, name) && warning.match(line); });
+}
+
 }  // namespace
 
 bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all,
@@ -170,7 +182,9 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
   const TestScope own{wanted.subject, suite_of(wanted)};
   const std::optional<TestScope> dependents = dependent_tests(own);
-  if (has_match(lines, unexpected_pass) || has_left_project(own.name, lines)) return false;
+  if (has_match(lines, unexpected_pass) || has_left_project(own.name, lines) ||
+      has_ignored_body(own.name, lines))
+    return false;
   // The name of a test may resemble that of a file.
   if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
   if (dependents && !failed.empty()) return false;
@@ -187,29 +201,36 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
 // A test may be listed in several formats, may have several failures, and may pass before its
 // tear-down fails.
 std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted,
+                                        const TestFinder& find,
                                         const TestCounter& count_in_sources) const {
   const TestScope own{without_teardown(wanted.subject), suite_of(wanted)};
   if (dependent_tests(own)) return 0;
-  const TestScope scope{unnumbered_name(own.name), unnumbered_name(own.suite)};
+  const bool is_generated = !find(own, TestEvidence::declared);
+  const auto plain = [&](const std::string& name) {
+    return is_generated ? unnumbered_name(without_teardown(name)) : without_teardown(name);
+  };
   const auto is_namesake = [&](const ReportedTest& test) {
-    return is_same_test(
-        scope, {unnumbered_name(without_teardown(test.name)), unnumbered_name(test.suite)});
+    return is_same_test({plain(own.name), plain(own.suite)}, {plain(test.name), plain(test.suite)});
   };
   std::set<std::pair<std::string, std::string>> failures;
   for (const ReportedTest& test : failed) {
     if (is_namesake(test)) failures.emplace(test.suite, without_teardown(test.name));
   }
-  const auto is_other = [&](const ReportedTest& test) {
-    return test.result != ReportedTest::Result::failed && is_namesake(test) &&
-           !has_test(failed, {test.name + kTeardownSuffix, test.suite});
+  const std::vector<ReportedTest> in_text = results_in_text(lines);
+  const auto count = [&](ReportedTest::Result result) {
+    const auto counts = [&](const ReportedTest& test) {
+      return test.result == result && is_namesake(test) &&
+             !has_test(failed, {test.name + kTeardownSuffix, test.suite});
+    };
+    return static_cast<std::size_t>(
+        std::max(std::ranges::count_if(cases, counts), std::ranges::count_if(in_text, counts)));
   };
-  const auto in_list = std::max(std::ranges::count_if(cases, is_other),
-                                std::ranges::count_if(results_in_text(lines), is_other));
-  const std::size_t in_outline = count_in_outline(*this, own);
-  const std::size_t others = in_outline > 0 ? in_outline : static_cast<std::size_t>(in_list);
-  // A failure may have stopped the runner. Otherwise, a test that a list lacks has been excluded.
-  if (failures.empty() && others > 0) return others;
-  return std::max(failures.size() + others, count_in_sources(own));
+  const std::size_t in_outline = count_passes_in_outline(*this, own, is_generated);
+  const std::size_t listed = failures.size() + (in_outline > 0 ? in_outline : count(kPassed));
+  // A failure may have stopped the runner. Otherwise, a test that is not listed needs evidence.
+  if (failures.empty() && (has_skips(lines) || !find(own, TestEvidence::selected))) return listed;
+  const std::size_t in_sources = count_in_sources(own);
+  return std::max(listed, in_sources - std::min(in_sources, count(kSkipped)));
 }
 
 }  // namespace ordeal::tools

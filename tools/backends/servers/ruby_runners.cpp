@@ -78,6 +78,20 @@ void read_minitest(std::string_view text, const TestPredicate& declares, TestRep
   }
 }
 
+// A line that a deeper one follows is a group, unless the output of an example has displaced it.
+std::size_t count_possible_examples(const std::string& text) {
+  const std::size_t end = std::min(
+      {text.find("\n\nFailures:\n\n"), text.find("\n\nPending: ("), text.rfind("\nFinished in ")});
+  std::size_t count = 0, last_indent = 0;
+  for (const std::string& line : visible_lines(text.substr(0, end))) {
+    const std::size_t indent = line.find_first_not_of(' ');
+    const bool is_displaced = line.find("  ", indent) != line.npos;
+    count += is_displaced || (indent > 0 && (last_indent == 0 || indent <= last_indent));
+    last_indent = is_displaced ? 0 : indent;
+  }
+  return count;
+}
+
 bool has_rspec_filter(const std::vector<std::string>& lines) {
   static const LogPattern filter("^(Run options:| ) (include|exclude) [{]");
   int count = 0;

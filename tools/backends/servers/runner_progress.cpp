@@ -22,6 +22,11 @@ bool is_dot(std::string_view bytes) {
   return mark == "." || mark == "*";
 }
 
+bool may_end_with_mark(std::string_view bytes) {
+  const std::string end = without_colors(std::string(bytes.substr(bytes.rfind('\n') + 1)));
+  return end.ends_with('.') || end.ends_with('*') || end.ends_with('F');
+}
+
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tests.insert(sum.tests.end(), more.tests.begin(), more.tests.end());
   sum.tap.insert(sum.tap.end(), more.tap.begin(), more.tap.end());
@@ -43,11 +48,15 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
   const auto is_sibling = [&](const auto& each) {
     return each.first != process && each.second.parent == parent;
   };
-  static const LogPattern launcher("^((ba|da)?sh|g?make|timeout)$");
+  static const LogPattern launcher("^((ba|da)?sh|g?make|timeout)$"),
+      node_test("^NODE_TEST_CONTEXT="), output_sync("^MAKEFLAGS=.*( -O|--output-sync)");
   bool is_observed = parent == 0;
   if (const auto entry = running_.find(parent); entry != running_.end()) {
     entry->second.has_concurrent_children |= std::ranges::any_of(running_, is_sibling);
-    is_observed = entry->second.is_observed && launcher.match(entry->second.program.name);
+    if (has_match(program.environment, node_test) && !program.arguments.empty())
+      entry->second.test_files.insert(program.arguments.back());
+    is_observed = entry->second.is_observed && launcher.match(entry->second.program.name) &&
+                  !has_match(program.environment, output_sync);
   }
   running_[process].is_observed = is_observed;
   running_[process].program = program;
@@ -77,7 +86,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   Process& runner = entry->second;
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
-  runner.dots += is_dot(bytes);
+  runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
   // Without buffering, print("F") and print(name, "F") write each argument separately.
   stream.marks -= stream.may_be_printing && (bytes == "\n" || bytes == " ");
   const bool is_mark = runner.is_mark(bytes) && !is_explained_by_tap(bytes, stream.text);
@@ -85,6 +94,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   stream.outcomes.on_write(bytes);
   const std::string_view text = stream.text;
   stream.marks += is_mark;
+  runner.possible_marks += may_end_with_mark(bytes);
   const bool is_alone =
       stream.has_written_space || text.size() < 2 || text[text.size() - 2] == '\n';
   stream.may_be_printing =
@@ -93,8 +103,14 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
 
   if (bytes.find('\n') == bytes.npos) return;
   const std::size_t begin = text.substr(0, text.size() - bytes.size()).rfind('\n') + 1;
-  if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin)))
+  if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin)) ||
+      (begin + bytes.size() < text.size() && runner.has_summary_in(bytes)))
     end_summary(runner, bytes);
+}
+
+void RunnerProgress::count_run(const Process& runner) {
+  if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program)) return;
+  ++(holds(&RunnerSpec::is_dry_run, runner) ? dry_runs_ : real_runs_);
 }
 
 // A child of a buffering parent that hangs holds back the output of the later ones.
@@ -106,14 +122,10 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   };
   if (parent != running_.end() && std::ranges::any_of(runner.specs, is_buffered_failure))
     add(parent->second.buffered, {runner.failures().tests});
-  // RSpec prints its summary even if an example exits.
-  const RunnerSpec& spec = *runner.specs.front();
-  if (runner.libraries.contains(spec.progress_library) && !runner.has_created_file) {
-    std::uint64_t marks = runner.dots;
-    for (const auto& [number, stream] : runner.streams) marks += std::uint64_t(stream.marks);
-    runner.has_lost_test |= spec.count_tests(visible_lines(last_write)) == marks + 1;
-  }
-  runner.dots = 0;
+  runner.has_lost_test |=
+      !is_started_by_test(runner.program) && holds(&RunnerSpec::has_lost_test, runner);
+  runner.possible_marks = 0;
+  count_run(runner);
   runner.has_summary = true;
   runner.streams.clear();
   for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);
@@ -133,7 +145,9 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
-  const bool has_died = child.status.is_success() && has_ended_early(runner);
+  count_run(runner);
+  const bool has_died =
+      runner.has_lost_test || (child.status.is_success() && has_ended_early(runner));
   if ((runner.has_summary || runner.writes_tap()) && child.status.is_success() && !has_died) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
@@ -153,8 +167,10 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
 void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
   for (auto& [id, process] : running_) {
     if (process.parent == 0 && status.signal == 0) process.buffered = {};
-    if (process.parent == 0 && process.is_observed && status.is_success())
-      has_first_ended_early_ = has_ended_early(process);
+    if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
+    count_run(process);
+    has_first_ended_early_ =
+        process.has_lost_test || (status.is_success() && has_ended_early(process));
   }
 }
 
@@ -186,48 +202,49 @@ UnsummarizedFailures RunnerProgress::failures() const {
   return sum;
 }
 
-// Returns nullopt unless the command's result depends on the missing summary of `runner`.
-std::optional<RunnerFacts> RunnerProgress::facts_of(const Process& runner) const {
-  const auto is_written = [this](const std::string& report) {
-    return read_file_(report).value_or("").find("</testsuite") != std::string::npos;
-  };
-  if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program) ||
-      std::ranges::any_of(runner.reports, is_written))
-    return std::nullopt;
-  const auto read_file = [this, folder = runner.folder](const std::string& path) {
-    return read_file_(path.starts_with('/') ? path : folder + '/' + path);
+// Returns true if any spec of `runner` affirms `question`.
+bool RunnerProgress::holds(Question question, const Process& runner) const {
+  const auto can_answer = [&](const RunnerSpec* spec) { return spec->*question != nullptr; };
+  if (std::ranges::none_of(runner.specs, can_answer)) return false;
+  const auto read_file = [&](const std::string& path) {
+    return read_file_(path.starts_with('/') ? path : runner.folder + '/' + path);
   };
   RunnerFacts facts{.program = runner.program,
-                    .has_written_dot = runner.dots > 0,
+                    .possible_marks = runner.possible_marks,
+                    .has_written_dot = runner.has_written_dot,
                     .has_written_empty_line = runner.has_written_empty_line,
                     .has_created_file = runner.has_created_file,
                     .has_concurrent_children = runner.has_concurrent_children,
                     .is_observed = runner.is_observed,
                     .libraries = runner.libraries,
                     .command_libraries = libraries_,
+                    .test_files = runner.test_files,
                     .read_file = read_file};
   if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
-    if (parent->second.program.name == "ctest") return std::nullopt;  // It is one of the tests.
+    if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.
     facts.is_nested = std::ranges::count(parent->second.specs, runner.specs.front()) != 0;
   }
   for (const auto& [number, stream] : runner.streams) facts.output += stream.text;
-  return facts;
+  return std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
+    return can_answer(spec) && (spec->*question)(facts);
+  });
+}
+
+bool RunnerProgress::lacks_summary(const Process& runner) const {
+  const auto is_written = [this](const std::string& report) {
+    return read_file_(report).value_or("").find("</testsuite") != std::string::npos;
+  };
+  return !runner.specs.empty() && !runner.has_summary && !is_started_by_test(runner.program) &&
+         std::ranges::none_of(runner.reports, is_written);
 }
 
 bool RunnerProgress::withholds_results(const Process& runner) const {
-  const std::optional<RunnerFacts> facts = facts_of(runner);
-  return facts && std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
-           return spec->withholds_results != nullptr && spec->withholds_results(*facts);
-         });
+  return lacks_summary(runner) && holds(&RunnerSpec::withholds_results, runner);
 }
 
 // REQUIRES: `runner` has exited with the code 0.
 bool RunnerProgress::has_ended_early(const Process& runner) const {
-  const std::optional<RunnerFacts> facts = facts_of(runner);
-  return runner.has_lost_test ||
-         (facts && std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
-            return spec->has_begun_run != nullptr && spec->has_begun_run(*facts);
-          }));
+  return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);
 }
 
 bool RunnerProgress::Process::is_mark(std::string_view bytes) const {

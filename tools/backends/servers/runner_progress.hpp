@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -45,6 +44,10 @@ class RunnerProgress {
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
 
+  /// These describe the runners that have ended or printed a summary; see RunnerSpec::is_dry_run.
+  bool has_dry_run() const { return dry_runs_ > 0; }
+  bool has_only_dry_runs() const { return dry_runs_ > 0 && real_runs_ == 0; }
+
   /// Returns the unlisted_prove_results() of the files that have loaded Test2 and have ended.
   const std::vector<ReportedTest>& prove_results() const { return prove_results_; }
 
@@ -69,6 +72,7 @@ class RunnerProgress {
     bool has_created_file = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;
+    std::set<std::string> test_files;  // See RunnerFacts.
     std::vector<const RunnerSpec*> specs;
     std::string folder;
     std::map<int, Stream> streams;
@@ -78,9 +82,10 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     bool has_written_empty_line = false;
-    std::uint64_t dots = 0;  // The marks of passed and skipped tests since the last summary.
+    bool has_written_dot = false;
+    std::uint64_t possible_marks = 0;  // The writes that may end with the mark of any outcome.
     bool has_summary = false;
-    bool has_lost_test = false;  // Its summary has counted a test that has no mark.
+    bool has_lost_test = false;
 
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
@@ -89,9 +94,12 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
+  void count_run(const Process& runner);
   void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);
-  std::optional<RunnerFacts> facts_of(const Process& runner) const;
+  using Question = bool (*RunnerSpec::*)(const RunnerFacts&);
+  bool holds(Question question, const Process& runner) const;
+  bool lacks_summary(const Process& runner) const;
   bool withholds_results(const Process& runner) const;
   bool has_ended_early(const Process& runner) const;
 
@@ -102,6 +110,8 @@ class RunnerProgress {
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
   bool has_first_ended_early_ = false;
+  std::size_t dry_runs_ = 0;
+  std::size_t real_runs_ = 0;
 };
 
 }  // namespace ordeal::tools

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <nlohmann/json.hpp>
 
+#include "tools/backends/servers/declared_tests.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
+#include "tools/backends/servers/ruby_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -31,24 +34,51 @@ constexpr std::string_view kJestCircus = "/jest-circus/build/",
                            kJestJasmine = "/jest-jasmine2/build/",
                            kVitestWorker = "/vitest/dist/worker";
 
-// The quietest format ends with its line of marks. Other programs load pytest too.
+// Returns the variables and the arguments of `program`, one in each line.
+std::string settings_of(const sim::process::ExecutedProgram& program) {
+  return joined(program.environment, "\n") + '\n' + joined(program.arguments, "\n") + '\n';
+}
+
+std::string contents_of(const RunnerFacts& facts, const Lines& paths) {
+  return joined(paths, "",
+                [&](const std::string& path) { return facts.read_file(path).value_or("") + '\n'; });
+}
+
+bool is_pytest_dry_run(const RunnerFacts& facts) {
+  static const LogPattern option("[\n =]--setup-?(plan|only)[\n ]"),
+      setting("(^|\n)addopts[^#\n]*(\n[ \t][^#\n]*)*--setup-?(plan|only)");
+  return option.match(settings_of(facts.program)) ||
+         setting.match(
+             contents_of(facts, {"pytest.ini", "pyproject.toml", "setup.cfg", "tox.ini"}));
+}
+
+// The quietest format ends with its line of marks, but writes the report of request_test_report().
 bool has_pytest_begun_run(const RunnerFacts& facts) {
-  const bool is_own_command = runner_of_command(facts.program) != nullptr;
-  return is_own_command && facts.has_written_dot && !facts.output.ends_with('\n');
+  static const LogPattern last_mark("[].sxX]\n");
+  if (runner_of_command(facts.program) == nullptr) return false;  // Other programs load it too.
+  if (facts.output.empty()) return facts.is_observed;
+  if (!facts.has_written_dot || facts.output.find("[100%]") != facts.output.npos) return false;
+  return !facts.output.ends_with('\n') || !last_mark.match(without_colors(facts.output)) ||
+         settings_of(facts.program).find(kPytestReports) != std::string::npos;
 }
 
 // Many other programs import unittest, and may print dots.
 bool has_unittest_begun_run(const RunnerFacts& facts) {
   static const LogPattern test("(^|\n)test[^ \n]* \\([^ \n]*\\)(\n[^\n]*)? \\.\\.\\. "),
-      call("unittest\\.main\\(|TestRunner\\(|execute_from_command_line");
-  const auto calls_runner = [&](const std::string& argument) {
-    return argument.ends_with(".py") && call.match(facts.read_file(argument).value_or(""));
-  };
-  if (facts.libraries.contains(kPytest)) return false;
+      call(
+          "(^|\n)[^#\n]*(unittest\\.main\\(\\)|unittest\\.main\\((verbosity|failfast|buffer)|"
+          "TextTestRunner\\(\\))"),
+      django("manage\\.py\ntest\n");
+  const Lines& arguments = facts.program.arguments;
+  if (facts.libraries.contains(kPytest) || arguments.empty()) return false;
+  if (test.match(facts.output)) return true;
+  const bool has_begun = facts.output.empty() ? facts.is_observed : facts.has_written_dot;
   if (runner_of_command(facts.program) != nullptr)
-    return facts.output.empty() ? facts.is_observed : !facts.output.starts_with("usage: ");
-  return test.match(facts.output) ||
-         (facts.has_written_dot && std::ranges::any_of(facts.program.arguments, calls_runner));
+    return has_begun || (!facts.output.empty() && !facts.output.starts_with("usage: "));
+  const std::string& script = arguments.back();
+  return has_begun &&
+         (django.match(joined(arguments, "\n") + '\n') ||
+          (script.ends_with(".py") && call.match(facts.read_file(script).value_or(""))));
 }
 
 bool does_unittest_withhold(const RunnerFacts& facts) {
@@ -79,6 +109,22 @@ bool has_rspec_begun_run(const RunnerFacts& facts) {
          !does_rspec_withhold(facts) && (facts.is_observed || !facts.output.empty());
 }
 
+// RSpec prints its summary even if an example exits, and counts that example.
+bool has_rspec_lost_test(const RunnerFacts& facts) {
+  const bool is_outline = facts.libraries.contains(kRspecDocumentation);
+  if (is_outline == facts.libraries.contains(kRspecProgress)) return false;
+  const std::string output = without_colors(facts.output);
+  const std::uint64_t shown = is_outline ? count_possible_examples(output) : facts.possible_marks;
+  return (shown > 0 || !facts.has_created_file) &&
+         output.find('\n' + std::to_string(shown + 1) + " example") != output.npos;
+}
+
+bool is_rspec_dry_run(const RunnerFacts& facts) {
+  static const LogPattern option("(^|\n)([^#\n]* |SPEC_OPTS=)?--dry-run[ \n]");
+  return option.match(settings_of(facts.program) + contents_of(facts, {".rspec", ".rspec-local"}))
+      .has_value();
+}
+
 // Minitest flushes its heading with the first mark.
 bool has_minitest_begun_run(const RunnerFacts& facts) {
   if (facts.output.empty())
@@ -92,22 +138,39 @@ bool is_mocha_reporting(const RunnerFacts& facts) {
          (!facts.libraries.contains(kMochaLauncher) || facts.libraries.contains(kMochaCli));
 }
 
+nlohmann::json mocha_options_in_package(const RunnerFacts& facts) {
+  const auto package = nlohmann::json::parse(contents_of(facts, {"package.json"}), nullptr, false);
+  return package.contains("mocha") && package["mocha"].is_object() ? package["mocha"]
+                                                                   : nlohmann::json::object();
+}
+
+bool is_mocha_dry_run(const RunnerFacts& facts) {
+  static const LogPattern option("[\n =]--dry-run(=true)?[\n ]"),
+      setting("(^|\n)[^#/\n]*dry(-r|R)un[\"']? *: *true");
+  return option.match(settings_of(facts.program)) ||
+         setting.match(mocha_options_in_package(facts).dump(0) + '\n' +
+                       contents_of(facts, {".mocharc.cjs", ".mocharc.js", ".mocharc.yaml",
+                                           ".mocharc.yml", ".mocharc.jsonc", ".mocharc.json"}));
+}
+
 // A configuration file may compute the name of the reporter.
 bool has_mocha_begun_run(const RunnerFacts& facts) {
-  static const LogPattern choice("(\n-R|--reporter|\"reporter\")[\n=: \"]+([^\n \"]*)"),
+  static const LogPattern last_choice(".*[\n= ](-R|--reporter)[\n= ]*([^-\n ][^\n ]*)"),
       on_terminal("^(spec|dot|list|min|progress|nyan|landing|tap|json-stream)$"),
       no_run("\n(-h|--help|-V|--version|--list-[a-z]+|init)\n");
-  const std::string options = joined(facts.program.arguments, "\n") + '\n';
-  if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) || no_run.match(options) ||
-      (facts.output.empty() && !facts.is_observed))
+  const std::string settings = settings_of(facts.program);
+  if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) ||
+      no_run.match(settings) || (facts.output.empty() && !facts.is_observed))
     return false;
   const bool has_configuration =
-      facts.libraries.contains(kMochaConfiguration) || options.find("\n--config") != options.npos;
-  const Lines parts =
-      choice.groups(options + joined(facts.program.environment, "\n") + '\n' +
-                    (has_configuration ? "" : facts.read_file("package.json").value_or("")));
-  if (!parts.empty())
-    return on_terminal.match(parts[2]) || (parts[2] == "json" && !facts.has_created_file);
+      facts.libraries.contains(kMochaConfiguration) || settings.find("\n--config") != settings.npos;
+  const Lines parts = last_choice.groups(settings);
+  const nlohmann::json in_package = mocha_options_in_package(facts)["reporter"];
+  std::string reporter = parts.empty() ? "" : parts[2];
+  if (parts.empty() && !has_configuration && in_package.is_string())
+    reporter = in_package.get<std::string>();
+  if (!reporter.empty())
+    return on_terminal.match(reporter) || (reporter == "json" && !facts.has_created_file);
   const auto is_loaded = [&](std::string_view each) { return facts.libraries.contains(each); };
   return (!has_configuration || facts.has_written_empty_line) &&
          std::ranges::none_of(kOtherReporters, is_loaded);
@@ -165,10 +228,29 @@ bool does_go_withhold(const RunnerFacts& facts) {
 bool does_node_withhold(const RunnerFacts& facts) {
   static const LogPattern reporter("--test-reporter[= \n]"),
       progress("(^|\n) *((not )?ok [0-9]|✔|✖|▶|TAP version|[.X]+(\n|$))");
-  const std::string options =
-      joined(facts.program.arguments, "\n") + '\n' + joined(facts.program.environment, "\n");
-  return facts.has_concurrent_children ||
-         (reporter.match(options) && !progress.match(without_colors(facts.output)));
+  return facts.has_concurrent_children || (reporter.match(settings_of(facts.program)) &&
+                                           !progress.match(without_colors(facts.output)));
+}
+
+// Node.js reports only the tests of a file that end before it exits. Newer versions also omit those
+// that a filter excludes. TAP escapes some characters of a title.
+bool has_node_lost_test(const RunnerFacts& facts) {
+  static const LogPattern filter("--test-(only|(name|skip)-pattern|reporter-destination)"),
+      result("^((not )?ok [0-9]|✔|✖|﹣|▶.*ms\\))"), plain("^[A-Za-z0-9 _.,:/()'-]+$");
+  Lines results = visible_lines(facts.output);
+  std::erase_if(results, [](const std::string& line) { return !result.match(line); });
+  if (results.empty() || filter.match(settings_of(facts.program))) return false;
+  return std::ranges::any_of(facts.test_files, [&](const std::string& path) {
+    const std::string source = contents_of(facts, {path});
+    const std::vector<TestPath> tests = declared_tests({{path, source}}, false).tests;
+    const auto is_reported = [&](const TestPath& test) {
+      const std::string& title = test.suites.empty() ? test.title : test.suites.front();
+      return !plain.match(title) || std::ranges::any_of(results, [&](const std::string& line) {
+        return line.find(title) != line.npos;
+      });
+    };
+    return source.find("node:test") != source.npos && !std::ranges::all_of(tests, is_reported);
+  });
 }
 
 void read_mocha_events(const Lines& lines, TestReport& report) {
@@ -198,7 +280,8 @@ std::span<const RunnerSpec> runner_specs() {
        .summary = LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
                              "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s"),
        .count = LogPattern("([0-9]+) passed.* in [0-9.]+ ?s"),
-       .has_begun_run = has_pytest_begun_run},
+       .has_begun_run = has_pytest_begun_run,
+       .is_dry_run = is_pytest_dry_run},
       {.command = "unittest",
        .libraries = {"/unittest/__"},
        .mark = LogPattern("^[FE]$"),
@@ -213,7 +296,8 @@ std::span<const RunnerSpec> runner_specs() {
        .count = LogPattern("^([0-9]+) examples?, [0-9]+ failure"),
        .reports_filter = true,
        .has_begun_run = has_rspec_begun_run,
-       .progress_library = kRspecProgress,
+       .has_lost_test = has_rspec_lost_test,
+       .is_dry_run = is_rspec_dry_run,
        .withholds_results = does_rspec_withhold},
       {.libraries = {"/lib/minitest"},
        .mark = LogPattern("(^|\n)[FE]$"),
@@ -251,6 +335,7 @@ std::span<const RunnerSpec> runner_specs() {
            "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
        .count = LogPattern("^  ([0-9]+) passing( \\(|$)"),
        .has_begun_run = has_mocha_begun_run,
+       .is_dry_run = is_mocha_dry_run,
        .withholds_results = does_mocha_withhold,
        .read = read_mocha_events,
        .begins_with_empty_line = true},
@@ -277,6 +362,7 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
   // The marks are those of the reporter `dot`.
   static const RunnerSpec node{.mark = LogPattern("^X$"),
                                .summary = LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
+                               .has_lost_test = has_node_lost_test,
                                .withholds_results = does_node_withhold,
                                .read = read_tap};
   // TestMain may run the tests twice.

@@ -14,11 +14,12 @@
 
 namespace ordeal::tools {
 
-/// The observations of a runner that has not printed its summary.
+/// The observations of a runner.
 struct RunnerFacts {
   const sim::process::ExecutedProgram& program;
-  std::string output = {};       ///< Of all of its streams.
-  bool has_written_dot = false;  ///< One write was the mark of a passed or skipped test.
+  std::string output = {};           ///< Of all of its streams, since its last summary.
+  std::uint64_t possible_marks = 0;  ///< The writes of `output` that may end with a mark.
+  bool has_written_dot = false;      ///< One write was the mark of a passed or skipped test.
   bool has_written_empty_line = false;
   bool has_created_file = false;
   bool has_concurrent_children = false;
@@ -29,7 +30,8 @@ struct RunnerFacts {
   /// the command.
   const std::set<std::string_view>& libraries;
   const std::set<std::string_view>& command_libraries;
-  FileReader read_file;  ///< Relative paths begin at its current folder.
+  const std::set<std::string>& test_files;  ///< Those that `node --test` has started.
+  FileReader read_file;                     ///< Relative paths begin at its current folder.
 };
 
 /// A runner is identified by its files, because a script may call it as a library.
@@ -45,10 +47,12 @@ struct RunnerSpec {
   LogPattern summary{"^$"};  ///< Matches a line.
   LogPattern count{"^$"};    ///< Matches a line. The first group is the number of tests that ran.
   bool reports_filter = false;  ///< Its output shows if an option has excluded some tests.
-  /// Returns true if it has begun to run tests, in a format that ends with a summary.
+  /// Returns true if it has begun to run tests, in a format that ends with a summary. May be null.
   bool (*has_begun_run)(const RunnerFacts&) = nullptr;
-  /// It loads this file if it writes a mark for each test that `count` counts.
-  std::string_view progress_library = {};
+  /// Called at its summary. Returns true if a test has ended the run before it. May be null.
+  bool (*has_lost_test)(const RunnerFacts&) = nullptr;
+  /// Returns true if it only pretends to run its tests. May be null.
+  bool (*is_dry_run)(const RunnerFacts&) = nullptr;
   /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.
   bool (*withholds_results)(const RunnerFacts&) = nullptr;
   /// Reads the visible lines of one of its streams, if their format names each test as it ends.

@@ -109,7 +109,8 @@ void request_test_report(sim::process::Command& command, std::size_t number) {
   const auto has = [&](const char* part) { return line.find(part) != line.npos; };
   if ((has("/pytest\n") || has("\npytest\n")) && !has("junit"))
     prepend_options("PYTEST_ADDOPTS",
-                    "--junitxml=/dev/shm/pytest" + std::to_string(number) + ".xml", command);
+                    std::string("--junitxml=") + kPytestReports + std::to_string(number) + ".xml",
+                    command);
   if (has("/go\ntest\n")) prepend_options("GOFLAGS", "-v -count=1", command);
   const auto is_gtest_output = [](auto& variable) { return variable.starts_with("GTEST_OUTPUT="); };
   if (std::ranges::none_of(command.environment, is_gtest_output))  // Each process adds a file.

@@ -82,7 +82,7 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
   static const LogPattern notice(
       "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)|"  // pytest
       "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|"                  // Jest
-      "^Interrupted\\. Exiting");  // Minitest
+      "^[.FES]*Interrupted\\. Exiting");  // Minitest
   static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: "),
       go_outcome("^FAIL$|\"Output\":\"FAIL\\\\n"), go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
   std::set<std::string> seen;  // A script may repeat the failures.

@@ -10,14 +10,9 @@
 namespace ordeal::tools {
 namespace {
 
-ReportedTest::Result result_of(bool is_pass, bool is_skip) {
-  using enum ReportedTest::Result;
-  return is_pass ? passed : is_skip ? skipped : failed;
-}
-
 struct OutlineEntry {
   TestPath test;
-  ReportedTest::Result result;
+  bool is_pass;
 };
 
 // Returns true if a line is the output of a test, and not the title of a suite.
@@ -27,7 +22,7 @@ using NoiseFilter = std::function<bool(const std::string& text)>;
 void read_javascript_outline(const std::vector<std::string>& lines, const NoiseFilter& is_noise,
                              std::vector<OutlineEntry>& entries) {
   static const LogPattern totals("^  [0-9]+ passing( \\(|$)|^Test Suites: "),
-      test("^((✔|✓|√)|(-|○ skipped|✎ todo)|[0-9]+\\)|✕) (.*)$"),
+      test("^((✔|✓|√)|-|[0-9]+\\)|✕|○ skipped|✎ todo) (.*)$"),
       duration("( \\([0-9]+ ?ms\\)|: [0-9]+ms)$");
   if (!has_match(lines, totals)) return;
   std::vector<std::string> suites;
@@ -39,8 +34,7 @@ void read_javascript_outline(const std::vector<std::string>& lines, const NoiseF
     if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
     const std::string content = line.substr(indent);
     if (const std::vector<std::string> parts = test.groups(content); !parts.empty()) {
-      entries.push_back({{"", suites, duration.replace_all(parts[4], "")},
-                         result_of(!parts[2].empty(), !parts[3].empty())});
+      entries.push_back({{"", suites, duration.replace_all(parts[3], "")}, !parts[2].empty()});
       entries.back().test.suites.resize(std::min(depth, suites.size()));
       is_in_object = false;
     } else if (depth <= suites.size() && !is_in_object && !is_noise(content)) {
@@ -68,9 +62,7 @@ void read_rspec_outline(const TestOutput& output, const NoiseFilter& is_noise,
     const std::string title = outcome.replace_all(line.substr(indent), "");
     if (indent > 0 && is_noise(title)) continue;
     groups.resize(indent / 2);
-    const std::optional<std::string> mark = outcome.match(line);
-    if (indent > 0)
-      entries.push_back({{"", groups, title}, result_of(!mark, mark && mark->starts_with('P'))});
+    if (indent > 0) entries.push_back({{"", groups, title}, !outcome.match(line)});
     groups.push_back(title);
   }
 }
@@ -91,11 +83,10 @@ std::vector<OutlineEntry> read_outlines(const TestOutput& output, const TestScop
 std::optional<bool> has_passed_in(const std::vector<OutlineEntry>& entries,
                                   const TestScope& scope) {
   std::optional<bool> verdict;
-  for (const auto& [test, result] : entries) {
+  for (const auto& [test, is_pass] : entries) {
     // The reporter `list` prints the suites as a part of the title.
     const bool is_wanted =
         test.is_in(scope) || (!scope.name.empty() && test.is_in({scope.name, scope.suite}));
-    const bool is_pass = result == ReportedTest::Result::passed;
     if (is_wanted && !is_pass && !scope.name.empty()) return false;
     if (is_wanted || (' ' + scope.name).ends_with(' ' + test.title))
       verdict = verdict.value_or(false) || (is_wanted && is_pass);
@@ -114,11 +105,13 @@ std::optional<bool> has_passed_in_outline(const TestOutput& output, const TestSc
          !has_rspec_filter(output.lines) && is_declared();
 }
 
-std::size_t count_in_outline(const TestOutput& output, const TestScope& scope) {
+std::size_t count_passes_in_outline(const TestOutput& output, const TestScope& scope,
+                                    bool is_generated) {
   const TestScope wanted = with_jest_suite(scope, output.lines);
   const auto count = [&](bool is_strict) {
     return std::ranges::count_if(read_outlines(output, wanted, is_strict), [&](const auto& entry) {
-      return entry.result != ReportedTest::Result::failed && entry.test.is_namesake_in(wanted);
+      return entry.is_pass &&
+             (is_generated ? entry.test.is_namesake_in(wanted) : entry.test.is_in(wanted));
     });
   };
   return static_cast<std::size_t>(std::max(count(true), count(false)));

@@ -17,8 +17,9 @@ namespace ordeal::tools {
 std::optional<bool> has_passed_in_outline(const TestOutput& output, const TestScope& scope,
                                           const std::function<bool()>& is_declared);
 
-/// Returns the number of passed and skipped tests in the outlines that satisfy
-/// TestPath::is_namesake_in().
-std::size_t count_in_outline(const TestOutput& output, const TestScope& scope);
+/// Returns the number of passed tests in the outlines that satisfy TestPath::is_in() or, if the
+/// name `is_generated`, TestPath::is_namesake_in().
+std::size_t count_passes_in_outline(const TestOutput& output, const TestScope& scope,
+                                    bool is_generated);
 
 }  // namespace ordeal::tools

@@ -304,6 +304,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_ctest(output.lines, report);
   read_googletest(output.lines, report);
   read_go_tests(output.lines, report);
+  if (files.read_sources) add_failed_go_parents(output.lines, files.read_sources, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;
     for (const ReportedTest& test : report.cases) {
@@ -341,6 +342,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   output.report_files = files.reports.size();
   output.is_incomplete |= report.is_incomplete || has_unfinished_session(output.lines);
   output.has_failed_fast = has_stopped_early(output.lines);
+  output.is_incomplete |= output.has_failed_fast && output.failed.empty();
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);
   return output;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/api/property.hpp"
+#include "tools/backends/servers/go_parents.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/servers/test_scope.hpp"
@@ -40,12 +41,11 @@ struct TestOutput {
   bool has_passed(
       const protocols::ViolationKey& wanted, bool runs_all = false,
       const TestFinder& find = [](const TestScope&, TestEvidence) { return true; }) const;
-  /// Returns the number of tests with the key `wanted`, if numbers in names are ignored, or 0 for
-  /// the key of a fixture or a file. `count_in_sources` is used if one has failed or none is
-  /// listed.
-  std::size_t count_namesakes(
-      const protocols::ViolationKey& wanted,
-      const TestCounter& count_in_sources = [](const TestScope&) { return 0U; }) const;
+  /// Returns the number of tests with the key `wanted` that have passed or failed, or that a
+  /// failure has kept from running. The numbers in a name that is not declared are ignored. Returns
+  /// 0 for the key of a fixture or a file.
+  std::size_t count_namesakes(const protocols::ViolationKey& wanted, const TestFinder& find,
+                              const TestCounter& count_in_sources) const;
   /// Returns true if a test of `failed` has the key `wanted`, at any site.
   bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
@@ -73,7 +73,8 @@ struct TestFiles {
   std::set<std::string> reports =
       {};  ///< The files that it wrote and that satisfy is_report_name().
   FileReader read = {};
-  TestPredicate declares = {};  ///< See TestSources::declares().
+  TestPredicate declares = {};     ///< See TestSources::declares().
+  SourceReader read_sources = {};  ///< See TestSources::read_all().
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

@@ -19,7 +19,8 @@ inline constexpr const char* kTeardownSuffix = " (teardown)";
 /// The name of a failure in the set-up or tear-down of a suite.
 inline constexpr const char* kWholeSuite = "the suite";
 
-/// The beginning of the paths at which GoogleTest is asked to write its reports.
+/// The beginnings of the paths at which pytest and GoogleTest are asked to write their reports.
+inline constexpr const char* kPytestReports = "/dev/shm/pytest";
 inline constexpr const char* kGoogleTestReports = "/dev/shm/gtest";
 
 struct ReportedTest {

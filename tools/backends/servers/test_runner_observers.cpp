@@ -60,14 +60,15 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
 }
 
-// Sets `execution.files`. Unless the command is guarded, only the keys of Minitest need sources.
+// Sets `execution.files`. Unless the command is guarded, only Minitest and Go need sources.
 void TestRunner::follow_files(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   if (host == nullptr) return;
   const bool has_guard = is_guarded(*execution.test);
   UsedFiles* files = &execution.files;
   prepend(command.on_file_read, [this, has_guard, files](const std::string& path, int id) {
-    if (has_guard || path.ends_with(".rb")) files->on_file_read(path, id);
+    if (has_guard || path.ends_with(".rb") || path.ends_with("_test.go"))
+      files->on_file_read(path, id);
     // A node starts without a list, so its set-up has written this one.
     if (pytest_lists_ == ListWriters::none && is_pytest_list(path))
       pytest_lists_ = ListWriters::others;

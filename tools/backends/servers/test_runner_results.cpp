@@ -76,7 +76,8 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
   const std::vector<std::string> no_lines;
   const TestSources sources(used, no_lines, file_reader(*execution.test));
   const TestFiles files{reports, file_reader(*execution.test),
-                        std::bind_front(&TestSources::declares, &sources)};
+                        std::bind_front(&TestSources::declares, &sources),
+                        std::bind_front(&TestSources::read_all, &sources)};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;
@@ -219,6 +220,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   if (status && status->is_success()) drop_quoted_failures(execution, output);
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
+  output.has_run_nothing |= execution.progress.has_only_dry_runs() && output.failed.empty();
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);

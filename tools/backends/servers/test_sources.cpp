@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <nlohmann/json.hpp>
-#include <ranges>
 #include <utility>
 
 #include "tools/backends/servers/javascript_runners.hpp"
@@ -65,7 +64,7 @@ bool is_pytest_list(const std::string& path) {
 }
 
 void UsedFiles::on_file_read(const std::string& path, int process) {
-  static const LogPattern source("\\.(pyc?|rb|[cm]?[jt]sx?)$"),
+  static const LogPattern source("\\.(pyc?|rb|[cm]?[jt]sx?)$|_test\\.go$"),
       library("/(node_modules|lib/python[0-9.]*|lib/ruby|gems|rubygems-integration|share/nodejs)/"),
       compiled("^(.*/)__pycache__/([^./]+)\\.[^/]*$");
   if (!source.match(path) || library.match(path)) return;
@@ -89,10 +88,12 @@ const DeclaredTests& TestSources::declared() const {
       named.push_back('/' + file->substr(prefix.groups(*file).front().size()));
   }
   std::map<std::string, std::string> sources;
-  for (const std::string& path : std::views::keys(files_.sources)) {
+  for (const auto& source : files_.sources) {
+    const std::string& path = source.first;
     const auto is_its_name = [&](const std::string& name) {
       return path.ends_with(name) || path.ends_with(' ' + name.substr(1));
     };
+    if (path.ends_with(".go")) continue;
     if (named.empty() || path.ends_with(".py") || path.ends_with(".rb") ||
         std::ranges::any_of(named, is_its_name))
       sources[path] = read_file_(path).value_or("");
@@ -100,10 +101,24 @@ const DeclaredTests& TestSources::declared() const {
   return declared_.emplace(declared_tests(sources, has_match(lines_, pytest_spec().count)));
 }
 
+std::vector<std::string> TestSources::read_all(const std::string& name) const {
+  std::vector<std::string> texts;
+  for (const auto& [path, readers] : files_.sources) {
+    if (path.ends_with('/' + name)) texts.push_back(read_file_(path).value_or(""));
+  }
+  if (texts.empty()) texts.push_back(read_file_(name).value_or(""));
+  return texts;
+}
+
 bool TestSources::declares(const TestScope& scope) const {
   const TestScope wanted = with_jest_suite(scope, lines_);
   return std::ranges::any_of(declared().tests,
                              [&](const TestPath& test) { return test.is_in(wanted); });
+}
+
+bool TestSources::expects_failure(const std::string& name) const {
+  return std::ranges::any_of(declared().expected_failures,
+                             [&](const std::string& title) { return name.ends_with(title); });
 }
 
 // Returns true if the summaries show that all declared tests have run. Generated and repeated tests
@@ -121,7 +136,8 @@ bool TestSources::counts_all_tests() const {
     return silent_runs > 1 && files_.sources.at(test.file).size() > 1;
   };
   if (silent_runs == 0) return total >= tests.size();
-  return total == tests.size() && std::ranges::none_of(tests, may_repeat);
+  return total == tests.size() && !declared().has_generator &&
+         std::ranges::none_of(tests, may_repeat);
 }
 
 bool TestSources::has_selected(const TestScope& scope) const {
@@ -143,13 +159,14 @@ bool TestSources::has_selected(const TestScope& scope) const {
 }
 
 std::size_t TestSources::count_namesakes(const TestScope& scope) const {
-  const auto collected =
-      std::ranges::count(collected_, unnumbered_name(scope.name), unnumbered_name);
-  const auto is_namesake = [wanted = with_jest_suite(scope, lines_)](const TestPath& test) {
-    return test.is_namesake_in(wanted);
-  };
-  return static_cast<std::size_t>(
-      collected > 0 ? collected : std::ranges::count_if(declared().tests, is_namesake));
+  const TestScope wanted = with_jest_suite(scope, lines_);
+  const auto declared_count = std::ranges::count_if(
+      declared().tests, [&](const TestPath& test) { return test.is_in(wanted); });
+  const auto collected_count =
+      declared_count > 0
+          ? std::ranges::count(collected_, scope.name)
+          : std::ranges::count(collected_, unnumbered_name(scope.name), unnumbered_name);
+  return static_cast<std::size_t>(collected_count > 0 ? collected_count : declared_count);
 }
 
 }  // namespace ordeal::tools

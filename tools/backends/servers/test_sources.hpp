@@ -18,7 +18,8 @@ bool is_pytest_list(const std::string& path);
 
 /// The files that one execution of a command has used.
 struct UsedFiles {
-  /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries.
+  /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries,
+  /// or a test file of Go.
   void on_file_read(const std::string& path, int process);
 
   std::map<std::string, std::set<int>> sources = {};  ///< The processes that have read each.
@@ -37,13 +38,20 @@ class TestSources {
   /// Returns true if a source file declares a test of `scope`; see declared_tests().
   bool declares(const TestScope& scope) const;
 
+  /// Returns true if a test with this name may be declared to fail, which Jest reports as a pass.
+  bool expects_failure(const std::string& name) const;
+
+  /// Returns the contents of the source files with this name, in any folder, or else of the file
+  /// in the working folder. A file that cannot be read is empty.
+  std::vector<std::string> read_all(const std::string& name) const;
+
   /// Returns true if pytest has collected a test of `scope`, and the output accounts for all that
   /// it has collected. Otherwise, such a test must be declared, and the summaries must count all
   /// declared tests.
   bool has_selected(const TestScope& scope) const;
 
-  /// Returns the number of collected, or else declared, tests of `scope`, if numbers in names are
-  /// ignored.
+  /// Returns the number of collected, or else declared, tests of `scope`. Unless one is declared,
+  /// its name is generated, and the numbers in it are ignored.
   std::size_t count_namesakes(const TestScope& scope) const;
 
  private:

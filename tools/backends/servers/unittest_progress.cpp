@@ -46,13 +46,16 @@ struct BegunTest {
 UnittestProgress read_unittest_progress(const std::vector<std::string>& lines) {
   using enum ReportedTest::Result;
   static const LogPattern start("^([^ ]+) \\(([^ )]*)\\)"), count("^Ran ([0-9]+) tests? in "),
-      fixture("^(setUp|tearDown)(Class|Module) \\(");
+      fixture("^(setUp|tearDown)(Class|Module) \\("),
+      details("^(FAIL|ERROR|UNEXPECTED SUCCESS): [^ ]+ \\(");
   UnittestProgress progress;
   std::vector<BegunTest> tests;
-  bool is_in_test = false;
+  bool is_in_test = false, precedes_docstring = false;
   for (const std::string& line : lines) {
-    const std::vector<std::string> parts = start.groups(line);
-    if (fixture.match(line) || line.starts_with(std::string(70, '='))) {
+    std::vector<std::string> parts = start.groups(line);
+    if (std::exchange(precedes_docstring, !parts.empty() && parts[0] == line) && is_in_test)
+      parts.clear();
+    if (fixture.match(line) || details.match(line)) {
       is_in_test = false;
     } else if (!parts.empty() && (line.starts_with("test") || line.find(") ... ") != line.npos)) {
       const ReportedTest test = unittest_case(parts[1], parts[2]);

@@ -1,0 +1,22 @@
+#pragma once
+// A test of Go fails if a subtest does, and its output is the same for t.Log() and t.Error(). Only
+// the source of a message shows whether such a test also has a failure of its own.
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "tools/backends/servers/test_reports.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the contents of the files that may be meant by a name without folders.
+using SourceReader = std::function<std::vector<std::string>(const std::string& name)>;
+
+/// Adds the tests with a failed subtest whose own messages come from a call such as t.Error()
+/// or an assertion.
+/// REQUIRES: `report` has the result of read_go_tests().
+void add_failed_go_parents(const std::vector<std::string>& lines, const SourceReader& read_sources,
+                           TestReport& report);
+
+}  // namespace ordeal::tools
