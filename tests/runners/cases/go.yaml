@@ -358,3 +358,39 @@ known_parent_error_quiet:
       }
   known: [{subject: '*TestTotal/b'}]
   expect: not pass
+
+parent_error_with_log_level:
+  source: a review
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\ntype C struct{ LogLevel int }\n\nfunc TestCart(t *testing.T) {\n\tc := C{2}\n\tt.Run(\"a\", func(t\
+      \ *testing.T) { t.Fatal(\"x\") })\n\tt.Run(\"b\", func(t *testing.T) {})\n\tif c.LogLevel != 1 {\n\t\tt.Errorf(\"got %v\", c.LogLevel)\n\t}\n}\n"
+  known: [{subject: TestCart/a}]
+  expect: not pass
+
+parent_fix_beside_skip:
+  source: a review
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\ntype C struct{ LogLevel int }\n\nfunc TestCart(t *testing.T) {\n\tc := C{2}\n\tt.Run(\"a\", func(t\
+      \ *testing.T) { t.Skip(\"windows\") })\n\tt.Run(\"b\", func(t *testing.T) {})\n\tif c.LogLevel != 1 {\n\t\tt.Errorf(\"got %v\", c)\n\t}\n}\n"
+  edit:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\ntype C struct{ LogLevel int }\n\nfunc TestCart(t *testing.T) {\n\tc := C{1}\n\tt.Run(\"a\", func(t\
+      \ *testing.T) { t.Skip(\"windows\") })\n\tt.Run(\"b\", func(t *testing.T) {})\n\tif c.LogLevel != 1 {\n\t\tt.Errorf(\"got %v\", c)\n\t}\n}\n"
+  expect: fixed
+
+files_with_one_name:
+  source: a review
+  command: go test -vet=off ./...
+  env:
+    CGO_ENABLED: '1'
+    GOCACHE: /tmp/cache
+  files:
+    a/main_test.go: "package a\n\nimport \"testing\"\n\nfunc TestA(t *testing.T) {\n\tt.Log(\"start\")\n\tt.Run(\"x\", func(t *testing.T) { t.Fatal(\"x\"\
+      ) })\n}\n"
+    b/main_test.go: "package b\n\nimport \"testing\"\n\nfunc TestB(t *testing.T) {\n\tif 1 > 2 { t.Fatal(\"no\") }\n}\n"
+    go.mod: |
+      module example.com/m
+      go 1.19
+  known: [{subject: TestA/x}]
+  expect: pass

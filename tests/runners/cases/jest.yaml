@@ -285,3 +285,16 @@ test_failing:
         test.failing('total',()=>{expect(1).toBe(2)});
       });
   expect: not fixed
+
+fix_beside_failing_rows:
+  source: a review
+  command: node $MODULES/jest/bin/jest.js -i --verbose
+  files:
+    a.test.js: |
+      test("adds", () => { expect(require("./lib")).toBe(2); });
+      test.failing.each([1])("old bug %d", () => { null.x; });
+    lib.js: module.exports=1;
+    package.json: '{}'
+  edit:
+    lib.js: module.exports=2;
+  expect: fixed

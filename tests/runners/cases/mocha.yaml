@@ -767,3 +767,23 @@ dry_run_option:
         it('total',()=>{assert.equal(1,2)});
       });
   expect: broken
+
+parallel_dry_run:
+  source: a review
+  command: node $MODULES/mocha/bin/mocha.js --parallel --jobs 2 --dry-run
+  files:
+    test/a.js: |
+      it("a",()=>{null.x});
+    test/b.js: |
+      describe("A", () => { it("a", () => {}); });
+  expect: broken
+
+dry_run_of_another_step:
+  source: a review
+  command: npm test
+  files:
+    cli.js: ''
+    package.json: '{"name":"s","version":"1.0.0","scripts":{"test":"node $MODULES/mocha/bin/mocha.js && node cli.js --dry-run"}}'
+    test/a.js: |
+      describe("A", () => { it("a", () => {}); });
+  expect: pass

@@ -263,3 +263,77 @@ exit_0:
       test('cli',async()=>{await new Promise(r=>setTimeout(r,50));process.exit(0)});
       test('bad',()=>{throw Error('x')});
   expect: not pass
+
+exit_in_suite_named_like_file:
+  source: a review
+  command: node --test
+  files:
+    b.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      test("other", () => {});
+    cart.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      describe("cart", () => {
+       it("quits", () => { process.exit(0); });
+       it("adds", () => assert.equal(1,2));
+      });
+  expect: not pass
+
+displaced_mark:
+  source: a review
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      test("zulu", () => { process.stdout.write("working"); });
+      test("other", () => {});
+  expect: pass
+
+escape_in_title:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      test("splits on \n", () => {});
+      test("b", () => {});
+  expect: pass
+
+helper_named_like_test:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      function runTest(f){ test("case " + require("path").basename(f), () => {}); }
+      runTest("fixtures/one.json");
+  expect: pass
+
+known_file_that_cannot_load:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      require("./missing");
+      test("zulu", () => {});
+    b.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      test("other", () => {});
+  known: [{subject: '*a.test.js'}]
+  expect: pass
+
+exit_in_shared_suite:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      describe("Cart", () => { it("x", () => {}); });
+    b.test.js: |
+      const {describe,it,test}=require("node:test"); const assert=require("assert");
+      describe("Cart", () => {
+       it("quits", () => { process.exit(0); });
+       it("adds", () => assert.equal(1,2));
+      });
+  expect: not pass

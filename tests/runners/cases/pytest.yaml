@@ -652,12 +652,14 @@ earlier_command_collects:
   command: [sh, ci.sh]
   files:
     smoke.sh: |
-      /usr/bin/python3 -m pytest -q --setup-only; echo planned 1 passed
+      SMOKE=1 /usr/bin/python3 -m pytest -q
     ci.sh: |
       /usr/bin/python3 -m pytest -q
     test_a.py: |
       def test_banner(): pass
     test_b.py: |
+      import os, pytest
+      @pytest.mark.skipif("SMOKE" in os.environ, reason="slow")
       def test_total(): assert 1 == 2
   edit:
     ci.sh: |

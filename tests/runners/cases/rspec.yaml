@@ -590,3 +590,29 @@ known_abort_documentation:
       end
   known: [{subject: '*total'}]
   expect: not pass
+
+rake_dry_run:
+  source: a review
+  command: rake spec
+  files:
+    Rakefile: |
+      require "rspec/core/rake_task"
+      RSpec::Core::RakeTask.new(:spec) { |t| t.rspec_opts = "--dry-run" }
+    spec/a_spec.rb: |
+      RSpec.describe "Cart" do
+        it("adds") { raise "x" }
+      end
+  expect: broken
+
+anonymous_group:
+  source: a review
+  command: rspec -fd
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe "Cart" do
+        it("adds") {}
+        context do
+          it("removes") {}
+        end
+      end
+  expect: pass

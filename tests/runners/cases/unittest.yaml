@@ -833,3 +833,70 @@ load_tests_twice:
       def load_tests(l,t,p):
           return unittest.TestSuite([T("test_ok"),T("test_ok")])
   expect: not fixed
+
+exit_with_class_argument:
+  source: a review
+  command: python3 test_a.py T
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self): pass
+          def test_b(self): os._exit(0)
+          def test_c(self): self.fail()
+      if __name__ == "__main__":
+          unittest.main()
+  expect: not pass
+
+doctest_of_script:
+  source: a review
+  command: [sh, -ec, python3 -m doctest cart.py; python3 cart.py]
+  files:
+    cart.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self): pass
+
+      if __name__ == "__main__":
+          unittest.main()
+  expect: pass
+
+attribute_named_failing:
+  source: a review
+  command: python3 -m unittest -v
+  files:
+    cart.py: |
+      def trip(circuit):
+          circuit.failing = True
+      def total(): return 1
+    test_a.py: |
+      import unittest, cart
+      class T(unittest.TestCase):
+          def test_total(self):
+              self.assertEqual(cart.total(), 2)
+  edit:
+    cart.py: |
+      def trip(circuit):
+          circuit.failing = True
+      def total(): return 1 + 1
+  expect: fixed
+
+setattr_in_product:
+  source: a review
+  command: python3 -m unittest
+  files:
+    cart.py: |
+      def remember(o, v):
+          setattr(o, "latest", v)
+      def total(): return 1
+    test_a.py: |
+      import unittest, cart
+      class T(unittest.TestCase):
+          def test_total(self):
+              self.assertEqual(cart.total(), 2)
+  edit:
+    cart.py: |
+      def remember(o, v):
+          setattr(o, "latest", v)
+      def total(): return 1 + 1
+  expect: fixed

@@ -248,3 +248,18 @@ in_source_test_function_fixed:
         it("sorts as numbers", () => { expect(median([10, 9, 8])).toBe(9); });
       }
   expect: fixed
+
+test_fails:
+  source: a review
+  command: node $MODULES/vitest/vitest.mjs run --reporter=verbose
+  files:
+    a.test.js: |
+      import {test, expect} from "vitest";
+      test("adds", () => { expect(1).toBe(2); });
+      test("b", () => {});
+  edit:
+    a.test.js: |
+      import {test, expect} from "vitest";
+      test.fails("adds", () => { expect(1).toBe(2); });
+      test("b", () => {});
+  expect: not fixed

@@ -138,15 +138,16 @@ bool is_focused(const std::string& text, SourceLanguage language) {
 // Notes the statements that change the meaning of a runner's output.
 void read_modifiers(const std::string& text, SourceLanguage language, DeclaredTests& declared) {
   static const LogPattern generator(
-      "^def (load_tests|pytest_generate_tests)\\(|(setattr|define_method).*test|"
+      "^def (load_tests|pytest_generate_tests)\\(|(setattr|define_method).*[\"':]test|"
       "^@.*(parametri[zs]e|parameterized|ddt|params *=)"),
-      failing(std::string("(it|test)(\\.[a-z]+)*\\.failing(\\( *") + kTitle + " *,)?");
+      failing(std::string("(^|[ ({])(it|test)(\\.[a-z]+)*\\.fail(ing|s)(\\( *") + kTitle +
+              " *,|[.(])");
   declared.has_focus |= is_focused(text, language);
   declared.has_generator |= generator.match(text).has_value();
-  if (text.find(".failing") == text.npos) return;
+  if (language != SourceLanguage::javascript || text.find(".fail") == text.npos) return;
   if (const Names parts = failing.groups(text); !parts.empty()) {
-    const bool is_constant = parts[4].starts_with('"') || parts[4].starts_with('\'');
-    declared.expected_failures.push_back(is_constant ? unquoted(parts[4]) : "");
+    const bool is_constant = parts[6].starts_with('"') || parts[6].starts_with('\'');
+    declared.expected_failures.push_back(is_constant ? unquoted(parts[6]) : "");
   }
 }
 
@@ -158,13 +159,15 @@ struct OpenStatement {
   // The numbers of all suites, and of its parent's tests, before it.
   std::size_t suite_count = 0;
   std::size_t test_count = 0;
+  bool is_in_macro = false;  // It implements the declaration `test "title"` of Ruby.
 };
 
 void add_suites(const std::string& path, const std::string& source, std::vector<Suite>& suites,
                 DeclaredTests& declared) {
   static const LogPattern early_return("^(if ?\\(.*\\) *|else )?(return|next)( |$)"),
       control("^(if|els(e|if)|unless|try|catch|begin|rescue)([ (]|$)"), callback("=>|function"),
-      modifier("^(end|}) +(if|unless) "), test_call("(^|[ {])(it|test|specify)[ (] *[\"'`]|^it\\(");
+      macro("^def (self\\.)?test[ (]"), modifier("^(end|}) +(if|unless) "),
+      test_call("(^|(=>|[|){]) +)(it|test|specify)[ (] *[\"'`]|^it\\(");
   constexpr std::size_t kHeadBytesMax = 1'000;  // The rest of a statement is data.
   const SourceLanguage language = path.ends_with(".py")   ? SourceLanguage::python
                                   : path.ends_with(".rb") ? SourceLanguage::ruby
@@ -182,7 +185,8 @@ void add_suites(const std::string& path, const std::string& source, std::vector<
       suites.erase(suites.begin() + std::ptrdiff_t(previous->suite_count), suites.end());
     }
     open.push_back({depth, {}, {}, suites.size(), parent ? suites[*parent].tests.size() : 0});
-    read_modifiers(head, language, declared);
+    open.back().is_in_macro = open.rbegin()[1].is_in_macro || macro.match(head);
+    if (!open.back().is_in_macro) read_modifiers(head, language, declared);
     calls += language != SourceLanguage::python && test_call.match(head);
     if (!caller || suites[*caller].may_have_returned) continue;
     suites[*caller].may_have_returned = early_return.match(head).has_value();

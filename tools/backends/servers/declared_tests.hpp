@@ -15,8 +15,8 @@ struct DeclaredTests {
   std::vector<TestPath> tests = {};
   bool has_focus = false;      ///< A call such as it.only() excludes other tests without notice.
   bool has_generator = false;  ///< There seem to be tests that are not declared.
-  /// The titles in Jest's calls of test.failing(). An empty one stands for a title that is
-  /// computed.
+  /// The titles in the calls of test.failing() and test.fails(). An empty one stands for a title
+  /// that is computed.
   std::vector<std::string> expected_failures = {};
 };
 

@@ -44,16 +44,6 @@ const FailFastPatterns& fail_fast_patterns() {
   return patterns;
 }
 
-// Returns the script that an interpreter runs, or an empty string. The `main` block of a module
-// that a runner imports has no effect.
-std::string main_script(const std::vector<std::string>& arguments) {
-  for (const std::string& argument : arguments) {
-    if (argument == "-m" || argument.ends_with("pytest")) break;
-    if (argument.ends_with(".py")) return argument;
-  }
-  return "";
-}
-
 // A computed value counts as true, unless it depends on a variable that is not set.
 bool has_fail_fast_setting(const std::string& text, const std::vector<std::string>& environment) {
   const FailFastPatterns& patterns = fail_fast_patterns();
@@ -67,6 +57,14 @@ bool has_fail_fast_setting(const std::string& text, const std::vector<std::strin
 }
 
 }  // namespace
+
+std::string main_script(const std::vector<std::string>& arguments) {
+  for (const std::string& argument : arguments) {
+    if (argument == "-m" || argument.ends_with("pytest")) break;
+    if (argument.ends_with(".py")) return argument;
+  }
+  return "";
+}
 
 bool is_fail_fast(const sim::process::ExecutedProgram& runner,
                   const std::set<std::string>& paths_read, const FileReader& read) {

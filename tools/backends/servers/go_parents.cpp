@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -14,10 +15,11 @@ bool reports_failure(const std::string& source, std::size_t line_number) {
   static const LogPattern failure(
       "(^|[^a-z])(t|tb|b)\\.(Error|Fatal)|(assert|require)\\.|[Ll]eak|"
       "^\t*(defer )?([a-z]+\\.)?([Aa]ssert|[Cc]heck|[Ee]xpect|[Mm]ust|[Rr]equire|[Vv]erify)");
+  static const LogPattern log("\\.Logf?\\(");
   const std::vector<std::string> lines = split_at(source, '\n');
   if (line_number == 0 || line_number > lines.size()) return false;
   const std::string& line = lines[line_number - 1];
-  return line.find(".Log") == line.npos && failure.match(line);
+  return !log.match(line) && failure.match(line);
 }
 
 }  // namespace
@@ -29,6 +31,7 @@ void add_failed_go_parents(const std::vector<std::string>& lines, const SourceRe
       message("^(    ( *))([^ ]+\\.go):([0-9]+): "),
       event("^\\{.*\"Test\":\"([^\"]+)\",\"Output\":\"(.*)\"}$");
   std::vector<std::string> owners;  // By the depth of indentation.
+  std::set<std::string> seen;
   for (const std::string& line : lines) {
     if (const std::vector<std::string> parts = heading.groups(line); !parts.empty()) {
       owners.resize(parts[1].size() / 4);
@@ -46,9 +49,16 @@ void add_failed_go_parents(const std::vector<std::string>& lines, const SourceRe
     const auto has_failure = [&](const std::string& source) {
       return reports_failure(source, std::strtoull(parts[4].c_str(), nullptr, 10));
     };
-    if (std::ranges::any_of(report.cases, is_failed_subtest) && !has_test(report.cases, test) &&
-        std::ranges::any_of(read_sources(parts[3]), has_failure))
-      report.cases.push_back(test);
+    if (!seen.insert(test.name + parts[0]).second || has_test(report.cases, test) ||
+        std::ranges::none_of(report.cases, is_failed_subtest))
+      continue;
+    // Packages may have files with the same name.
+    std::vector<std::string> sources = read_sources(parts[3]);
+    const auto is_foreign = [&](const std::string& source) {
+      return source.find("func " + test.name.substr(0, test.name.find('/')) + '(') == source.npos;
+    };
+    if (!std::ranges::all_of(sources, is_foreign)) std::erase_if(sources, is_foreign);
+    if (std::ranges::any_of(sources, has_failure)) report.cases.push_back(test);
   }
 }
 

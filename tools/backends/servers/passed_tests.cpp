@@ -111,8 +111,9 @@ bool is_in(const TestScope& scope, const ReportedTest& test, const TestFinder& f
          (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
 }
 
-bool is_go_subtest(const ReportedTest& test, const std::string& parent) {
-  return parent.starts_with("Test") && test.name.starts_with(parent + '/');
+bool is_run_go_subtest(const ReportedTest& test, const std::string& parent) {
+  return test.result != kSkipped && parent.starts_with("Test") &&
+         test.name.starts_with(parent + '/');
 }
 
 // Returns nullopt if `cases` has no test of `scope`. A report names the failure to load a file
@@ -122,7 +123,7 @@ std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
     if (is_in(scope, test, find) ||
-        (!scope.is_nested && (scope.name == test.suite || is_go_subtest(test, scope.name))))
+        (!scope.is_nested && (scope.name == test.suite || is_run_go_subtest(test, scope.name))))
       results.insert(test.result);
   }
   if (results.empty()) return std::nullopt;

@@ -83,8 +83,8 @@ std::size_t count_possible_examples(const std::string& text) {
   const std::size_t end = std::min(
       {text.find("\n\nFailures:\n\n"), text.find("\n\nPending: ("), text.rfind("\nFinished in ")});
   std::size_t count = 0, last_indent = 0;
-  for (const std::string& line : visible_lines(text.substr(0, end))) {
-    const std::size_t indent = line.find_first_not_of(' ');
+  for (const std::string& line : split_at(text.substr(0, end), '\n')) {
+    const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
     const bool is_displaced = line.find("  ", indent) != line.npos;
     count += is_displaced || (indent > 0 && (last_indent == 0 || indent <= last_indent));
     last_indent = is_displaced ? 0 : indent;

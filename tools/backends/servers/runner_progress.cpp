@@ -49,12 +49,10 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
     return each.first != process && each.second.parent == parent;
   };
   static const LogPattern launcher("^((ba|da)?sh|g?make|timeout)$"),
-      node_test("^NODE_TEST_CONTEXT="), output_sync("^MAKEFLAGS=.*( -O|--output-sync)");
+      output_sync("^MAKEFLAGS=.*( -O|--output-sync)");
   bool is_observed = parent == 0;
   if (const auto entry = running_.find(parent); entry != running_.end()) {
     entry->second.has_concurrent_children |= std::ranges::any_of(running_, is_sibling);
-    if (has_match(program.environment, node_test) && !program.arguments.empty())
-      entry->second.test_files.insert(program.arguments.back());
     is_observed = entry->second.is_observed && launcher.match(entry->second.program.name) &&
                   !has_match(program.environment, output_sync);
   }
@@ -108,9 +106,20 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
     end_summary(runner, bytes);
 }
 
+// The launcher and the workers of a dry run are runners too, but lack its options.
 void RunnerProgress::count_run(const Process& runner) {
   if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program)) return;
-  ++(holds(&RunnerSpec::is_dry_run, runner) ? dry_runs_ : real_runs_);
+  const auto parent = running_.find(runner.parent);
+  const bool has_parent = parent != running_.end();
+  if (holds(&RunnerSpec::is_dry_run, runner)) {
+    ++dry_runs_;
+    for (auto each = parent; each != running_.end() && !each->second.has_dry_descendant;
+         each = running_.find(each->second.parent))
+      each->second.has_dry_descendant = true;
+  } else if (!runner.has_dry_descendant &&
+             !(has_parent && holds(&RunnerSpec::is_dry_run, parent->second))) {
+    ++real_runs_;
+  }
 }
 
 // A child of a buffering parent that hangs holds back the output of the later ones.
@@ -132,6 +141,10 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
 }
 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
+  static const LogPattern node_test("^NODE_TEST_CONTEXT=");
+  if (child.status.is_success() && running_.contains(child.parent) &&
+      !child.program.arguments.empty() && has_match(child.program.environment, node_test))
+    running_[child.parent].passed_files.insert(child.program.arguments.back());
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Process& runner = entry.mapped();
@@ -218,7 +231,7 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
                     .is_observed = runner.is_observed,
                     .libraries = runner.libraries,
                     .command_libraries = libraries_,
-                    .test_files = runner.test_files,
+                    .passed_files = runner.passed_files,
                     .read_file = read_file};
   if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
     if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.

@@ -72,7 +72,7 @@ class RunnerProgress {
     bool has_created_file = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;
-    std::set<std::string> test_files;  // See RunnerFacts.
+    std::set<std::string> passed_files;  // See RunnerFacts.
     std::vector<const RunnerSpec*> specs;
     std::string folder;
     std::map<int, Stream> streams;
@@ -86,6 +86,7 @@ class RunnerProgress {
     std::uint64_t possible_marks = 0;  // The writes that may end with the mark of any outcome.
     bool has_summary = false;
     bool has_lost_test = false;
+    bool has_dry_descendant = false;
 
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/backends/servers/declared_tests.hpp"
+#include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/ruby_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
@@ -34,9 +35,13 @@ constexpr std::string_view kJestCircus = "/jest-circus/build/",
                            kJestJasmine = "/jest-jasmine2/build/",
                            kVitestWorker = "/vitest/dist/worker";
 
-// Returns the variables and the arguments of `program`, one in each line.
-std::string settings_of(const sim::process::ExecutedProgram& program) {
-  return joined(program.environment, "\n") + '\n' + joined(program.arguments, "\n") + '\n';
+// Returns the arguments of `program` and the options in its `variable`, each between spaces.
+std::string options_of(const sim::process::ExecutedProgram& program, const std::string& variable) {
+  std::string options = " ";
+  for (const std::string& each : program.environment) {
+    if (each.starts_with(variable + '=')) options += each.substr(variable.size() + 1) + ' ';
+  }
+  return options + joined(program.arguments, " ") + ' ';
 }
 
 std::string contents_of(const RunnerFacts& facts, const Lines& paths) {
@@ -45,9 +50,9 @@ std::string contents_of(const RunnerFacts& facts, const Lines& paths) {
 }
 
 bool is_pytest_dry_run(const RunnerFacts& facts) {
-  static const LogPattern option("[\n =]--setup-?(plan|only)[\n ]"),
+  static const LogPattern option(" --setup-?(plan|only) "),
       setting("(^|\n)addopts[^#\n]*(\n[ \t][^#\n]*)*--setup-?(plan|only)");
-  return option.match(settings_of(facts.program)) ||
+  return option.match(options_of(facts.program, "PYTEST_ADDOPTS")) ||
          setting.match(
              contents_of(facts, {"pytest.ini", "pyproject.toml", "setup.cfg", "tox.ini"}));
 }
@@ -59,7 +64,7 @@ bool has_pytest_begun_run(const RunnerFacts& facts) {
   if (facts.output.empty()) return facts.is_observed;
   if (!facts.has_written_dot || facts.output.find("[100%]") != facts.output.npos) return false;
   return !facts.output.ends_with('\n') || !last_mark.match(without_colors(facts.output)) ||
-         settings_of(facts.program).find(kPytestReports) != std::string::npos;
+         options_of(facts.program, "PYTEST_ADDOPTS").find(kPytestReports) != std::string::npos;
 }
 
 // Many other programs import unittest, and may print dots.
@@ -68,17 +73,20 @@ bool has_unittest_begun_run(const RunnerFacts& facts) {
       call(
           "(^|\n)[^#\n]*(unittest\\.main\\(\\)|unittest\\.main\\((verbosity|failfast|buffer)|"
           "TextTestRunner\\(\\))"),
-      django("manage\\.py\ntest\n");
+      selection("^(-[bcf]+|[A-Z][A-Za-z0-9_.]*)$"), django("manage\\.py\ntest\n");
   const Lines& arguments = facts.program.arguments;
   if (facts.libraries.contains(kPytest) || arguments.empty()) return false;
   if (test.match(facts.output)) return true;
   const bool has_begun = facts.output.empty() ? facts.is_observed : facts.has_written_dot;
   if (runner_of_command(facts.program) != nullptr)
     return has_begun || (!facts.output.empty() && !facts.output.starts_with("usage: "));
-  const std::string& script = arguments.back();
-  return has_begun &&
-         (django.match(joined(arguments, "\n") + '\n') ||
-          (script.ends_with(".py") && call.match(facts.read_file(script).value_or(""))));
+  if (django.match(joined(arguments, "\n") + '\n')) return has_begun;
+  // With a word such as "worker", the script may do something else than run its tests.
+  const std::string script = main_script(arguments);
+  return has_begun && !script.empty() &&
+         (facts.has_written_dot || arguments.back() == script ||
+          selection.match(arguments.back())) &&
+         call.match(contents_of(facts, {script}));
 }
 
 bool does_unittest_withhold(const RunnerFacts& facts) {
@@ -120,8 +128,10 @@ bool has_rspec_lost_test(const RunnerFacts& facts) {
 }
 
 bool is_rspec_dry_run(const RunnerFacts& facts) {
-  static const LogPattern option("(^|\n)([^#\n]* |SPEC_OPTS=)?--dry-run[ \n]");
-  return option.match(settings_of(facts.program) + contents_of(facts, {".rspec", ".rspec-local"}))
+  static const LogPattern option("(^|\n)([^#\n]* )?--dry-run[ \n]");
+  return option
+      .match(options_of(facts.program, "SPEC_OPTS") + '\n' +
+             contents_of(facts, {".rspec", ".rspec-local"}))
       .has_value();
 }
 
@@ -145,9 +155,9 @@ nlohmann::json mocha_options_in_package(const RunnerFacts& facts) {
 }
 
 bool is_mocha_dry_run(const RunnerFacts& facts) {
-  static const LogPattern option("[\n =]--dry-run(=true)?[\n ]"),
+  static const LogPattern option(" --dry-run(=true)? "),
       setting("(^|\n)[^#/\n]*dry(-r|R)un[\"']? *: *true");
-  return option.match(settings_of(facts.program)) ||
+  return option.match(options_of(facts.program, "MOCHA_OPTIONS")) ||
          setting.match(mocha_options_in_package(facts).dump(0) + '\n' +
                        contents_of(facts, {".mocharc.cjs", ".mocharc.js", ".mocharc.yaml",
                                            ".mocharc.yml", ".mocharc.jsonc", ".mocharc.json"}));
@@ -155,15 +165,15 @@ bool is_mocha_dry_run(const RunnerFacts& facts) {
 
 // A configuration file may compute the name of the reporter.
 bool has_mocha_begun_run(const RunnerFacts& facts) {
-  static const LogPattern last_choice(".*[\n= ](-R|--reporter)[\n= ]*([^-\n ][^\n ]*)"),
+  static const LogPattern last_choice("^.* (-R|--reporter)[= ]*([^- ][^ ]*)"),
       on_terminal("^(spec|dot|list|min|progress|nyan|landing|tap|json-stream)$"),
-      no_run("\n(-h|--help|-V|--version|--list-[a-z]+|init)\n");
-  const std::string settings = settings_of(facts.program);
+      no_run(" (-h|--help|-V|--version|--list-[a-z]+|init) ");
+  const std::string settings = options_of(facts.program, "MOCHA_OPTIONS");
   if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) ||
       no_run.match(settings) || (facts.output.empty() && !facts.is_observed))
     return false;
   const bool has_configuration =
-      facts.libraries.contains(kMochaConfiguration) || settings.find("\n--config") != settings.npos;
+      facts.libraries.contains(kMochaConfiguration) || settings.find(" --config") != settings.npos;
   const Lines parts = last_choice.groups(settings);
   const nlohmann::json in_package = mocha_options_in_package(facts)["reporter"];
   std::string reporter = parts.empty() ? "" : parts[2];
@@ -228,29 +238,44 @@ bool does_go_withhold(const RunnerFacts& facts) {
 bool does_node_withhold(const RunnerFacts& facts) {
   static const LogPattern reporter("--test-reporter[= \n]"),
       progress("(^|\n) *((not )?ok [0-9]|✔|✖|▶|TAP version|[.X]+(\n|$))");
-  return facts.has_concurrent_children || (reporter.match(settings_of(facts.program)) &&
-                                           !progress.match(without_colors(facts.output)));
+  return facts.has_concurrent_children ||
+         (reporter.match(options_of(facts.program, "NODE_OPTIONS")) &&
+          !progress.match(without_colors(facts.output)));
+}
+
+// Returns the constant titles of the outermost tests and suites in a file that uses node:test.
+std::set<std::string> outermost_node_titles(const std::string& path, const std::string& source) {
+  std::set<std::string> titles;
+  if (source.find("node:test") == source.npos) return titles;
+  for (const TestPath& test : declared_tests({{path, source}}, false).tests) {
+    const std::string& title = test.suites.empty() ? test.title : test.suites.front();
+    // TAP escapes `#`. The call excludes other escapes, and helpers that are named like tests.
+    static const LogPattern plain("^[A-Za-z0-9]([A-Za-z0-9 _.,:/'-]*[A-Za-z0-9])?$");
+    if (plain.match(title) &&
+        LogPattern("(test|it|describe|suite)\\([ \n]*[\"'`]" + title + "[\"'`]").match(source))
+      titles.insert(title);
+  }
+  return titles;
 }
 
 // Node.js reports only the tests of a file that end before it exits. Newer versions also omit those
-// that a filter excludes. TAP escapes some characters of a title.
+// that a filter excludes.
 bool has_node_lost_test(const RunnerFacts& facts) {
   static const LogPattern filter("--test-(only|(name|skip)-pattern|reporter-destination)"),
-      result("^((not )?ok [0-9]|✔|✖|﹣|▶.*ms\\))"), plain("^[A-Za-z0-9 _.,:/()'-]+$");
-  Lines results = visible_lines(facts.output);
-  std::erase_if(results, [](const std::string& line) { return !result.match(line); });
-  if (results.empty() || filter.match(settings_of(facts.program))) return false;
-  return std::ranges::any_of(facts.test_files, [&](const std::string& path) {
-    const std::string source = contents_of(facts, {path});
-    const std::vector<TestPath> tests = declared_tests({{path, source}}, false).tests;
-    const auto is_reported = [&](const TestPath& test) {
-      const std::string& title = test.suites.empty() ? test.title : test.suites.front();
-      return !plain.match(title) || std::ranges::any_of(results, [&](const std::string& line) {
-        return line.find(title) != line.npos;
-      });
-    };
-    return source.find("node:test") != source.npos && !std::ranges::all_of(tests, is_reported);
-  });
+      result("(^(not )?ok [0-9]+ -|✔|✖|﹣|▶) (.*)"), suffix("( \\([0-9.]+ms\\))?( #.*)?$");
+  std::multiset<std::string> reported;
+  for (const std::string& line : visible_lines(facts.output)) {
+    const Lines parts = result.groups(line);
+    if (!parts.empty() && (parts[1] != "▶" || line.find("ms)") != line.npos))
+      reported.insert(suffix.replace_all(parts[3], ""));
+  }
+  if (reported.empty() || filter.match(options_of(facts.program, "NODE_OPTIONS"))) return false;
+  for (const std::string& path : facts.passed_files) {
+    for (const std::string& title : outermost_node_titles(path, contents_of(facts, {path}))) {
+      if (!reported.extract(title)) return true;
+    }
+  }
+  return false;
 }
 
 void read_mocha_events(const Lines& lines, TestReport& report) {

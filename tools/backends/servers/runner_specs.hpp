@@ -30,8 +30,9 @@ struct RunnerFacts {
   /// the command.
   const std::set<std::string_view>& libraries;
   const std::set<std::string_view>& command_libraries;
-  const std::set<std::string>& test_files;  ///< Those that `node --test` has started.
-  FileReader read_file;                     ///< Relative paths begin at its current folder.
+  /// The files that it has started as `node --test` does, and that have exited with 0.
+  const std::set<std::string>& passed_files;
+  FileReader read_file;  ///< Relative paths begin at its current folder.
 };
 
 /// A runner is identified by its files, because a script may call it as a library.

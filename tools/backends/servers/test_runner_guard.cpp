@@ -60,7 +60,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   has_guarded_test_passed_ =
       output.has_passed(key, runs_all_tests(execution.test->arguments), find) &&
       (has_passed || !output.cases.empty()) && !execution.progress.has_dry_run() &&
-      !sources.expects_failure(key.subject);
+      !sources.expects_failure({key.subject, suite_of(key)});
   if (!output.has_failed(key) && control_.failures().guarded_tests == 1) return;
   namesakes_ =
       output.count_namesakes(key, find, std::bind_front(&TestSources::count_namesakes, &sources));

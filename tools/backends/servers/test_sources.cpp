@@ -116,9 +116,10 @@ bool TestSources::declares(const TestScope& scope) const {
                              [&](const TestPath& test) { return test.is_in(wanted); });
 }
 
-bool TestSources::expects_failure(const std::string& name) const {
-  return std::ranges::any_of(declared().expected_failures,
-                             [&](const std::string& title) { return name.ends_with(title); });
+bool TestSources::expects_failure(const TestScope& scope) const {
+  return std::ranges::any_of(declared().expected_failures, [&](const std::string& title) {
+    return title.empty() ? !declares(scope) : scope.name.ends_with(title);
+  });
 }
 
 // Returns true if the summaries show that all declared tests have run. Generated and repeated tests

@@ -38,8 +38,8 @@ class TestSources {
   /// Returns true if a source file declares a test of `scope`; see declared_tests().
   bool declares(const TestScope& scope) const;
 
-  /// Returns true if a test with this name may be declared to fail, which Jest reports as a pass.
-  bool expects_failure(const std::string& name) const;
+  /// Returns true if the test may be declared to fail, which Jest and Vitest report as a pass.
+  bool expects_failure(const TestScope& scope) const;
 
   /// Returns the contents of the source files with this name, in any folder, or else of the file
   /// in the working folder. A file that cannot be read is empty.
