@@ -1,11 +1,14 @@
 // Decides whether a regression fails, is fixed, is not reproduced or is stale.
 #include "tools/core/sweep/regression_replay.hpp"
 
+#include <algorithm>
+
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/analysis/shrink/regression_search.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -30,6 +33,8 @@ class RegressionReplay {
     RunResult saved;
     compare_programs(regression_.backend->hashes_of_run(
         [&] { saved = run_and_confirm(regression_); }, guards_.binaries));
+    has_unrun_test_ =
+        std::ranges::count(saved.warnings, kUnrunTestCode, &protocols::Warning::code) != 0;
     found_ = search_for_bug(regression_, saved, options_, !is_unchanged_);
     if (found_.doubt) doubt_ = found_.doubt;
     if (found_.harsher) report_harsher(*found_.harsher);
@@ -170,6 +175,8 @@ class RegressionReplay {
     outcome_.regression_status = RegressionStatus::not_reproduced;
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
+    if (!doubt_ && has_unrun_test_ && tally.passed == 0)
+      doubt_ = std::string("none of them has evidence; see ") + kUnrunTestCode;
     if (doubt_) outcome_.longer_budget = 0;
     const std::string reason =
         doubt_              ? *doubt_
@@ -188,6 +195,7 @@ class RegressionReplay {
   const RegressionGuard& guards_;
   const ReplayOptions options_;
   bool is_unchanged_ = false;         // The programs are known to be those that failed.
+  bool has_unrun_test_ = false;       // The saved run has the warning kUnrunTestCode.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   RegressionEvidence found_;
   RegressionResult outcome_;
