@@ -67,8 +67,8 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
     if (path.find(library) == path.npos || !running_[process].libraries.insert(library).second)
       continue;
     libraries_.insert(library);
-    for (const RunnerSpec& spec : runner_specs()) {
-      if (std::ranges::count(spec.libraries, library) != 0) identify(process, spec);
+    for (const RunnerSpec* spec : runner_specs()) {
+      if (std::ranges::count(spec->libraries, library) != 0) identify(process, *spec);
     }
   }
 }

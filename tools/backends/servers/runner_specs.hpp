@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,6 +34,12 @@ struct RunnerFacts {
   FileReader read_file;  ///< Relative paths begin at its current folder.
 };
 
+/// Returns the options in the `variable` of `program` and then its arguments, each between spaces.
+std::string options_of(const sim::process::ExecutedProgram& program, const std::string& variable);
+
+/// Returns the contents of those `paths` that can be read, each followed by a line break.
+std::string contents_of(const RunnerFacts& facts, const std::vector<std::string>& paths);
+
 /// A runner is identified by its files, because a script may call it as a library.
 struct RunnerSpec {
   /// Returns the sum of the numbers that `count` finds in `lines`.
@@ -42,6 +47,7 @@ struct RunnerSpec {
 
   std::string_view command = {};                 ///< The name of its script or module, if any.
   std::vector<std::string_view> libraries = {};  ///< Parts of paths. It loads one of these files.
+  std::vector<std::string_view> mode_libraries = {};  ///< Those that its functions ask for.
   /// Matches a write that marks a failure. Runners flush each mark, so it ends a write even amid
   /// the output of tests. Writes and lines are not empty, so the default matches none.
   LogPattern mark{"^$"};
@@ -68,8 +74,19 @@ struct RunnerSpec {
   std::string_view final_failure = {};
 };
 
+/// Each is defined in the file of its language, such as python_specs.cpp.
+const RunnerSpec& pytest_spec();
+const RunnerSpec& unittest_spec();
+const RunnerSpec& rspec_spec();
+const RunnerSpec& minitest_spec();
+const RunnerSpec& mocha_spec();
+const RunnerSpec& mocha_worker_spec();
+const RunnerSpec& jest_spec();
+const RunnerSpec& vitest_spec();
+const RunnerSpec& node_spec();
+
 /// Returns the runners that are identified by their files.
-std::span<const RunnerSpec> runner_specs();
+const std::vector<const RunnerSpec*>& runner_specs();
 
 /// Returns the parts of paths that identify a runner or show its mode.
 const std::vector<std::string_view>& runner_libraries();

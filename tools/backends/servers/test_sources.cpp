@@ -17,10 +17,6 @@ using Lines = std::vector<std::string>;
 
 constexpr const char* kPytestList = "/v/cache/nodeids";
 
-const RunnerSpec& pytest_spec() {
-  return *std::ranges::find(runner_specs(), "pytest", &RunnerSpec::command);
-}
-
 struct PytestTotals {
   std::uint64_t sessions;
   std::uint64_t passes;
@@ -127,10 +123,10 @@ bool TestSources::expects_failure(const TestScope& scope) const {
 bool TestSources::counts_all_tests() const {
   std::uint64_t total = 0;
   std::ptrdiff_t silent_runs = 0;
-  for (const RunnerSpec& spec : runner_specs()) {
-    total += spec.count_tests(lines_);
-    const auto is_summary = [&](const std::string& line) { return !!spec.count.match(line); };
-    if (!spec.reports_filter) silent_runs += std::ranges::count_if(lines_, is_summary);
+  for (const RunnerSpec* spec : runner_specs()) {
+    total += spec->count_tests(lines_);
+    const auto is_summary = [&](const std::string& line) { return !!spec->count.match(line); };
+    if (!spec->reports_filter) silent_runs += std::ranges::count_if(lines_, is_summary);
   }
   const std::vector<TestPath>& tests = declared().tests;
   const auto may_repeat = [&](const TestPath& test) {

@@ -1,0 +1,206 @@
+// Describes Mocha, Jest, Vitest and `node --test`; see runner_specs.hpp.
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "tools/backends/servers/declared_tests.hpp"
+#include "tools/backends/servers/javascript_runners.hpp"
+#include "tools/backends/servers/runner_specs.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Lines = std::vector<std::string>;
+
+constexpr std::string_view kMochaWorker = "/mocha/lib/nodejs/worker",
+                           kMochaPool = "/mocha/lib/nodejs/parallel-buffered-runner";
+// With options for Node.js, the first of these only starts another process.
+constexpr std::string_view kMochaLauncher = "/mocha/bin/mocha", kMochaCli = "/mocha/lib/cli/cli.js";
+constexpr std::string_view kMochaConfiguration = "/.mocharc";
+// The names of most reporters outside Mocha contain one of these.
+constexpr std::string_view kOtherReporters[] = {"-reporter", "_reporter", "Reporter", "/reporter."};
+// The processes that run the tests load these.
+constexpr std::string_view kJestCircus = "/jest-circus/build/",
+                           kJestJasmine = "/jest-jasmine2/build/",
+                           kVitestWorker = "/vitest/dist/worker";
+
+std::vector<std::string_view> mocha_mode_libraries() {
+  std::vector all = {kMochaLauncher, kMochaCli, kMochaPool, kMochaConfiguration};
+  all.insert(all.end(), std::begin(kOtherReporters), std::end(kOtherReporters));
+  return all;
+}
+
+bool is_mocha_reporting(const RunnerFacts& facts) {
+  return !facts.libraries.contains(kMochaWorker) &&
+         (!facts.libraries.contains(kMochaLauncher) || facts.libraries.contains(kMochaCli));
+}
+
+nlohmann::json mocha_options_in_package(const RunnerFacts& facts) {
+  const auto package = nlohmann::json::parse(contents_of(facts, {"package.json"}), nullptr, false);
+  return package.contains("mocha") && package["mocha"].is_object() ? package["mocha"]
+                                                                   : nlohmann::json::object();
+}
+
+bool is_mocha_dry_run(const RunnerFacts& facts) {
+  static const LogPattern option(" --dry-run(=true)? "),
+      setting("(^|\n)[^#/\n]*dry(-r|R)un[\"']? *: *true");
+  return option.match(options_of(facts.program, "MOCHA_OPTIONS")) ||
+         setting.match(mocha_options_in_package(facts).dump(0) + '\n' +
+                       contents_of(facts, {".mocharc.cjs", ".mocharc.js", ".mocharc.yaml",
+                                           ".mocharc.yml", ".mocharc.jsonc", ".mocharc.json"}));
+}
+
+// A configuration file may compute the name of the reporter.
+bool has_mocha_begun_run(const RunnerFacts& facts) {
+  static const LogPattern last_choice("^.* (-R|--reporter)[= ]*([^- ][^ ]*)"),
+      on_terminal("^(spec|dot|list|min|progress|nyan|landing|tap|json-stream)$"),
+      no_run(" (-h|--help|-V|--version|--list-[a-z]+|init) ");
+  const std::string settings = options_of(facts.program, "MOCHA_OPTIONS");
+  if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) ||
+      no_run.match(settings) || (facts.output.empty() && !facts.is_observed))
+    return false;
+  const bool has_configuration =
+      facts.libraries.contains(kMochaConfiguration) || settings.find(" --config") != settings.npos;
+  const Lines parts = last_choice.groups(settings);
+  const nlohmann::json in_package = mocha_options_in_package(facts)["reporter"];
+  std::string reporter = parts.empty() ? "" : parts[2];
+  if (parts.empty() && !has_configuration && in_package.is_string())
+    reporter = in_package.get<std::string>();
+  if (!reporter.empty())
+    return on_terminal.match(reporter) || (reporter == "json" && !facts.has_created_file);
+  const auto is_loaded = [&](std::string_view each) { return facts.libraries.contains(each); };
+  return (!has_configuration || facts.has_written_empty_line) &&
+         std::ranges::none_of(kOtherReporters, is_loaded);
+}
+
+// The reporters `spec`, `list` and `dot` begin with an empty line. So do those that draw a picture,
+// but these move the cursor. With --parallel, the results of a file arrive at its end.
+bool does_mocha_withhold(const RunnerFacts& facts) {
+  static const LogPattern progress("(^|\n)(\n|(not )?ok [0-9]|\\[\"start\",)"),
+      drawing("\x1b\\[[0-9]*[JAD]");
+  if (!is_mocha_reporting(facts)) return false;
+  return facts.libraries.contains(kMochaPool) || !progress.match(facts.output) ||
+         drawing.match(facts.output);
+}
+
+void read_mocha_events(const Lines& lines, TestReport& report) {
+  read_tap(lines, report);
+  read_mocha_json(lines, report);
+}
+
+// Jest and Vitest report the tests of a file at its end.
+bool has_jest_begun(const RunnerFacts& facts) {
+  return facts.command_libraries.contains(kJestCircus) ||
+         facts.command_libraries.contains(kJestJasmine);
+}
+
+bool has_vitest_begun(const RunnerFacts& facts) {
+  return facts.command_libraries.contains(kVitestWorker);
+}
+
+// `node --test` reports its files in order, even if they run at once.
+bool does_node_withhold(const RunnerFacts& facts) {
+  static const LogPattern reporter("--test-reporter[= \n]"),
+      progress("(^|\n) *((not )?ok [0-9]|✔|✖|▶|TAP version|[.X]+(\n|$))");
+  return facts.has_concurrent_children ||
+         (reporter.match(options_of(facts.program, "NODE_OPTIONS")) &&
+          !progress.match(without_colors(facts.output)));
+}
+
+// Returns the constant titles of the outermost tests and suites in a file that uses node:test.
+std::set<std::string> outermost_node_titles(const std::string& path, const std::string& source) {
+  std::set<std::string> titles;
+  if (source.find("node:test") == source.npos) return titles;
+  for (const TestPath& test : declared_tests({{path, source}}, false).tests) {
+    const std::string& title = test.suites.empty() ? test.title : test.suites.front();
+    // TAP escapes `#`. The call excludes other escapes, and helpers that are named like tests.
+    static const LogPattern plain("^[A-Za-z0-9]([A-Za-z0-9 _.,:/'-]*[A-Za-z0-9])?$");
+    if (plain.match(title) &&
+        LogPattern("(test|it|describe|suite)\\([ \n]*[\"'`]" + title + "[\"'`]").match(source))
+      titles.insert(title);
+  }
+  return titles;
+}
+
+// Node.js reports only the tests of a file that end before it exits. Newer versions also omit those
+// that a filter excludes.
+bool has_node_lost_test(const RunnerFacts& facts) {
+  static const LogPattern filter("--test-(only|(name|skip)-pattern|reporter-destination)"),
+      result("(^(not )?ok [0-9]+ -|✔|✖|﹣|▶) (.*)"), suffix("( \\([0-9.]+ms\\))?( #.*)?$");
+  std::multiset<std::string> reported;
+  for (const std::string& line : visible_lines(facts.output)) {
+    const Lines parts = result.groups(line);
+    if (!parts.empty() && (parts[1] != "▶" || line.find("ms)") != line.npos))
+      reported.insert(suffix.replace_all(parts[3], ""));
+  }
+  if (reported.empty() || filter.match(options_of(facts.program, "NODE_OPTIONS"))) return false;
+  for (const std::string& path : facts.passed_files) {
+    for (const std::string& title : outermost_node_titles(path, contents_of(facts, {path}))) {
+      if (!reported.extract(title)) return true;
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+// The reporters `spec` and `list` number the failures, and `dot` prints `!`.
+const RunnerSpec& mocha_spec() {
+  static const RunnerSpec spec{
+      .command = "mocha",
+      .libraries = {"/mocha/lib/reporters/"},
+      .mode_libraries = mocha_mode_libraries(),
+      .mark = LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
+      .summary = LogPattern(
+          "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
+      .count = LogPattern("^  ([0-9]+) passing( \\(|$)"),
+      .has_begun_run = has_mocha_begun_run,
+      .is_dry_run = is_mocha_dry_run,
+      .withholds_results = does_mocha_withhold,
+      .read = read_mocha_events,
+      .begins_with_empty_line = true};
+  return spec;
+}
+
+// Its parent reports the results.
+const RunnerSpec& mocha_worker_spec() {
+  static const RunnerSpec spec{.libraries = {kMochaWorker}, .summary = LogPattern("^")};
+  return spec;
+}
+
+const RunnerSpec& jest_spec() {
+  static const RunnerSpec spec{.command = "jest",
+                               .libraries = {"/@jest/core/build/"},
+                               .mode_libraries = {kJestCircus, kJestJasmine},
+                               .summary = LogPattern("^Test Suites: |^No tests found"),
+                               .count = LogPattern("^Tests: .* ([0-9]+) total$"),
+                               .reports_filter = true,
+                               .withholds_results = has_jest_begun};
+  return spec;
+}
+
+// The reporters `default`, `verbose` and `dot`.
+const RunnerSpec& vitest_spec() {
+  static const RunnerSpec spec{
+      .command = "vitest",
+      .libraries = {"/vitest/dist/cli.js", "/vitest/dist/node.js"},
+      .mode_libraries = {kVitestWorker},
+      .mark = LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
+      .summary = LogPattern("^ *Test Files |^</testsuites>|^1\\.\\.[0-9]"),
+      .count = LogPattern("^ +Tests  .*\\(([0-9]+)\\)$"),
+      .reports_filter = true,
+      .withholds_results = has_vitest_begun};
+  return spec;
+}
+
+// The marks are those of the reporter `dot`.
+const RunnerSpec& node_spec() {
+  static const RunnerSpec spec{.mark = LogPattern("^X$"),
+                               .summary = LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
+                               .has_lost_test = has_node_lost_test,
+                               .withholds_results = does_node_withhold,
+                               .read = read_tap};
+  return spec;
+}
+
+}  // namespace ordeal::tools
