@@ -787,3 +787,11 @@ dry_run_of_another_step:
     test/a.js: |
       describe("A", () => { it("a", () => {}); });
   expect: pass
+
+exit_with_grep:
+  source: a review
+  command: [node, $MODULES/mocha/bin/mocha.js, --grep, db init]
+  files:
+    test/a.js: |
+      describe("db init",()=>{ it("a",()=>{}); it("b",()=>{process.exit(0)}); it("c",()=>{null.x}); });
+  expect: not pass

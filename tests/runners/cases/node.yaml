@@ -337,3 +337,18 @@ exit_in_shared_suite:
        it("adds", () => assert.equal(1,2));
       });
   expect: not pass
+
+exit_beside_nested_namesake:
+  source: a review
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const {test,describe,it}=require("node:test");
+      describe("api", () => { describe("cart", () => { it("x", () => {}); }); });
+    b.test.js: |
+      const {test,describe,it}=require("node:test");
+      describe("cart", () => {
+        it("quits", () => { process.exit(0); });
+        it("adds", () => { null.x; });
+      });
+  expect: not pass

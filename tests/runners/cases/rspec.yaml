@@ -616,3 +616,26 @@ anonymous_group:
         end
       end
   expect: pass
+
+dry_run_inside_example:
+  source: a review
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe "Cart" do
+        it("adds") { expect(1).to eq 1 }
+        it("loads") { expect(`rspec --dry-run other/b_spec.rb`).to include "1 example" }
+      end
+    other/b_spec.rb: |
+      RSpec.describe("B") { it("b") {} }
+  expect: pass
+
+filtered_dry_run:
+  source: a review
+  command: [rspec, -e, '#total', --dry-run]
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe "Cart" do
+        describe("#total") { it("adds") { raise "x" } }
+      end
+  expect: broken

@@ -54,10 +54,10 @@ bool is_mocha_dry_run(const RunnerFacts& facts) {
 bool has_mocha_begun_run(const RunnerFacts& facts) {
   static const LogPattern last_choice("^.* (-R|--reporter)[= ]*([^- ][^ ]*)"),
       on_terminal("^(spec|dot|list|min|progress|nyan|landing|tap|json-stream)$"),
-      no_run(" (-h|--help|-V|--version|--list-[a-z]+|init) ");
+      no_run("^(-h|--help|-V|--version|--list-[a-z]+|init)$");
   const std::string settings = options_of(facts.program, "MOCHA_OPTIONS");
   if (!facts.libraries.contains(kMochaCli) || !is_mocha_reporting(facts) ||
-      no_run.match(settings) || (facts.output.empty() && !facts.is_observed))
+      has_match(facts.program.arguments, no_run) || (facts.output.empty() && !facts.is_observed))
     return false;
   const bool has_configuration =
       facts.libraries.contains(kMochaConfiguration) || settings.find(" --config") != settings.npos;
@@ -126,11 +126,12 @@ std::set<std::string> outermost_node_titles(const std::string& path, const std::
 // that a filter excludes.
 bool has_node_lost_test(const RunnerFacts& facts) {
   static const LogPattern filter("--test-(only|(name|skip)-pattern|reporter-destination)"),
-      result("(^(not )?ok [0-9]+ -|✔|✖|﹣|▶) (.*)"), suffix("( \\([0-9.]+ms\\))?( #.*)?$");
+      result("(^(not )?ok [0-9]+ -|✔|✖|﹣|▶) (.*)"), nested("^ +(✔|✖|﹣|▶)"),
+      suffix("( \\([0-9.]+ms\\))?( #.*)?$");
   std::multiset<std::string> reported;
   for (const std::string& line : visible_lines(facts.output)) {
     const Lines parts = result.groups(line);
-    if (!parts.empty() && (parts[1] != "▶" || line.find("ms)") != line.npos))
+    if (!parts.empty() && !nested.match(line) && (parts[1] != "▶" || line.find("ms)") != line.npos))
       reported.insert(suffix.replace_all(parts[3], ""));
   }
   if (reported.empty() || filter.match(options_of(facts.program, "NODE_OPTIONS"))) return false;

@@ -47,7 +47,9 @@ bool has_unittest_begun_run(const RunnerFacts& facts) {
     return has_begun || (!facts.output.empty() && !facts.output.starts_with("usage: "));
   if (django.match(joined(arguments, "\n") + '\n')) return has_begun;
   // With a word such as "worker", the script may do something else than run its tests.
-  const std::string script = main_script(arguments);
+  std::string script = main_script(arguments);
+  if (script.empty() && facts.has_written_dot && arguments.back().ends_with(".py"))
+    script = arguments.back();  // A module such as `coverage` runs it.
   return has_begun && !script.empty() &&
          (facts.has_written_dot || arguments.back() == script ||
           selection.match(arguments.back())) &&

@@ -42,10 +42,8 @@ bool has_rspec_lost_test(const RunnerFacts& facts) {
 
 bool is_rspec_dry_run(const RunnerFacts& facts) {
   static const LogPattern option("(^|\n)([^#\n]* )?--dry-run[ \n]");
-  return option
-      .match(options_of(facts.program, "SPEC_OPTS") + '\n' +
-             contents_of(facts, {".rspec", ".rspec-local"}))
-      .has_value();
+  return options_of(facts.program, "SPEC_OPTS").find(" --dry-run ") != std::string::npos ||
+         option.match(contents_of(facts, {".rspec", ".rspec-local"}));
 }
 
 // Minitest flushes its heading with the first mark.

@@ -107,7 +107,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
 }
 
 // The launcher and the workers of a dry run are runners too, but lack its options.
-void RunnerProgress::count_run(const Process& runner) {
+void RunnerProgress::count_run(const Process& runner, bool is_at_summary) {
   if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program)) return;
   const auto parent = running_.find(runner.parent);
   const bool has_parent = parent != running_.end();
@@ -116,7 +116,7 @@ void RunnerProgress::count_run(const Process& runner) {
     for (auto each = parent; each != running_.end() && !each->second.has_dry_descendant;
          each = running_.find(each->second.parent))
       each->second.has_dry_descendant = true;
-  } else if (!runner.has_dry_descendant &&
+  } else if ((is_at_summary || !runner.has_dry_descendant) &&
              !(has_parent && holds(&RunnerSpec::is_dry_run, parent->second))) {
     ++real_runs_;
   }
@@ -134,7 +134,7 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   runner.has_lost_test |=
       !is_started_by_test(runner.program) && holds(&RunnerSpec::has_lost_test, runner);
   runner.possible_marks = 0;
-  count_run(runner);
+  count_run(runner, true);
   runner.has_summary = true;
   runner.streams.clear();
   for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);

@@ -95,7 +95,7 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
-  void count_run(const Process& runner);
+  void count_run(const Process& runner, bool is_at_summary = false);
   void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);
   using Question = bool (*RunnerSpec::*)(const RunnerFacts&);
