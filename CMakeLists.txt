@@ -134,6 +134,8 @@ ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::ma
 ordeal_module(tools/backends/containers)
 ordeal_module(tools/backends/servers NEEDS backends/supervisor backends/containers
   ENTRY tools::make_server_backend/0 tools::test_section_type/0)
+ordeal_embed(tools/backends/servers/runner_plugins_text.hpp.in python_plugin=plugins/sitecustomize.py
+  ruby_plugin=plugins/ordeal.rb node_plugin=plugins/ordeal.cjs)
 ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
 ordeal_module(tools/backends/record ENTRY tools::make_running_backend/0)
 ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)

@@ -27,6 +27,8 @@ inline constexpr NamePart kSdkRandom = "input";
 inline constexpr const char* kSdkLibrary = "/dev/.sdk/libvoidstar.so";
 inline constexpr const char* kSdkFolder = "/dev/antithesis";
 inline constexpr const char* kLocalOutput = "/dev/antithesis/local.jsonl";
+/// See Command::on_channel_write. The host's user creates this file, which stays empty.
+inline constexpr const char* kChannelFile = "/dev/.channel";
 
 /// How a process ended.
 struct ExitStatus {
@@ -90,6 +92,11 @@ struct Command {
   /// Likewise, for each write(2) to a standard output or error that has been redirected to a pipe,
   /// a socket or a named file.
   std::function<void(std::string_view bytes, int process)> on_redirected_output = {};
+  /// Likewise, for each write(2) to kChannelFile.
+  std::function<void(std::string_view bytes, int process)> on_channel_write = {};
+  /// Called whenever a process begins a program. Returns the variables, as "NAME=value", that the
+  /// program gets in addition to its own, or in their place. ExecutedProgram and /proc omit them.
+  std::function<std::vector<std::string>(const ExecutedProgram&)> extra_environment = {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.

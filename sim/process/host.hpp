@@ -34,6 +34,7 @@ struct RunningProcess {
   std::string
       folder;  ///< Its current folder, relative to the working folder: ".", "ui" or "../tmp".
   std::vector<std::string> arguments = {};
+  int parent = 0;  ///< 0 if the parent is not traced.
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All

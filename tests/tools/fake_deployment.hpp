@@ -68,7 +68,7 @@ class FakeDeployment final : public DeploymentControl {
 
   const Deployment& deployment() const override { return config; }
   const ExpectedFailures& failures() const override { return expected; }
-  void report_guarded_tests(std::uint64_t) override {}
+  void report_guarded_tests(std::uint64_t, const std::string&) override {}
   const Supervision& supervision() const override { return supervision_; }
   void recheck_readiness(bool) override { ++recheck_count; }
   std::string unmet_condition(sim::Node&) const override { return "it hangs"; }

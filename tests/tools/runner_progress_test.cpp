@@ -179,8 +179,11 @@ TEST_CASE("a summary accounts only for the marks before it") {
 
 TEST_CASE("a script may repeat a runner that has died until it succeeds") {
   const char* folder = "a";
-  RunnerProgress progress([&](int) { return folder; },
-                          [](const std::string&) { return std::nullopt; });
+  RunnerProgress progress(
+      [&](int) {
+        return sim::process::RunningProcess{"", folder};
+      },
+      [](const std::string&) { return std::nullopt; });
   const auto run = [&](const char* suite, const char* variable, const char* output, int code) {
     progress.on_file_read("/lib/unittest/__init__.py", 2);
     progress.on_output(2, output, 2);

@@ -187,28 +187,22 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
   };
   const TestOutput json = read_test_output("  \"stats\": {\n  },\n" + list("pending", "A") +
                                            list("failures", "B") + list("passes", "C"));
-  CHECK_FALSE(json.has_passed({"keeps", "in A"}, false));
+  CHECK_FALSE(json.has_passed({"keeps", "in A"}));
   CHECK(json.has_failed({"keeps", "in B"}));
-  CHECK(json.has_passed({"keeps", "in C"}, false));
-  CHECK(read_test_output("{\"pending\":3}\n.\n1 passed in 0.1s").has_passed({"t.py::a"}, false));
-  CHECK_FALSE(
-      read_test_output("  A\n    - keeps\n  B\n    ✔ keeps\n").has_passed({"keeps"}, false));
-  const protocols::ViolationKey hook{"\"before all\" hook for \"keeps\""};
-  CHECK(read_test_output("    ✔ keeps\n").has_passed(hook, false));
-  CHECK_FALSE(read_test_output("    ✔ pays\n").has_passed(hook, false));
-  CHECK(read_test_output("a.t .. ok\n").has_passed({"test 2 of a.t"}, false));
-  CHECK_FALSE(read_test_output("b.t .. ok\n").has_passed({"test 2 of a.t"}, false));
+  CHECK(json.has_passed({"keeps", "in C"}));
+  CHECK(read_test_output("a.t .. ok\n").has_passed({"test 2 of a.t"}));
+  CHECK_FALSE(read_test_output("b.t .. ok\n").has_passed({"test 2 of a.t"}));
   CHECK_FALSE(read_test_output(R"(["pass",{"title":"keeps","fullTitle":"keeps"}])")
-                  .has_passed({"keeps", "in A"}, false));
+                  .has_passed({"keeps", "in A"}));
   CHECK(read_test_output(R"(["end",{"suites":1,"tests":1,"passes":0,"pending":1,}])")
             .has_run_nothing);
   CHECK_FALSE(read_test_output("X.\nFailed tests:\n✖ later (1ms) # todo\n").has_run_nothing);
-  CHECK(read_test_output(" ✓ a.test.js > keeps\n").has_passed({"a.test.js"}, false));
+  CHECK(read_test_output(" ✓ a.test.js > keeps\n").has_passed({"a.test.js"}));
   const TestOutput files =
       read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");
-  CHECK(files.has_passed({"a.test.js"}, false));
-  CHECK(files.has_passed({"b.test.js"}, false));
-  CHECK_FALSE(files.has_passed({"c.test.js"}, false, [](auto&&...) { return false; }));
+  CHECK(files.has_passed({"a.test.js"}));
+  CHECK(files.has_passed({"b.test.js"}));
+  CHECK_FALSE(files.has_passed({"c.test.js"}, [](auto&&...) { return false; }));
   CHECK(failed_test_names("test connection ... FAILED\n").empty());
   CHECK(failed_test_names("running 1 test\ntest pays ... FAILED\n") == "pays");
 }

@@ -12,6 +12,8 @@
 namespace ordeal::tools {
 namespace {
 
+sim::process::RunningProcess find_nothing(int) { return {"", "."}; }
+
 struct HangingRunner {
   std::vector<std::string> arguments = {"runner"};
   std::vector<std::string> libraries = {};
@@ -20,7 +22,7 @@ struct HangingRunner {
   std::string contents = {};  // The contents of any file that is read.
 
   bool withholds() const {
-    RunnerProgress progress([](int) { return "."; }, [&](const std::string&) { return contents; });
+    RunnerProgress progress(find_nothing, [&](const std::string&) { return contents; });
     progress.on_program_start({arguments.front(), arguments}, 2, 0);
     for (const std::string& path : libraries) progress.on_file_read(path, 2);
     if (!created_file.empty()) progress.on_file_created(created_file, 2);
@@ -63,21 +65,7 @@ TEST_CASE("Mocha withholds results unless its reporter prints each test") {
                   .withholds());
 }
 
-TEST_CASE("RSpec, Minitest and unittest withhold results in some formats") {
-  HangingRunner rspec{.libraries = {"/g/rspec/core/world.rb"}};
-  CHECK_FALSE(rspec.withholds());
-  rspec.libraries.push_back("/g/rspec/core/formatters/base_formatter.rb");
-  CHECK(rspec.withholds());
-  rspec.libraries.push_back("/g/rspec/core/formatters/base_text_formatter.rb");
-  CHECK_FALSE(rspec.withholds());
-  rspec.created_file = "/p/out.txt";
-  CHECK(rspec.withholds());
-  rspec.output = "connected\n.";
-  CHECK_FALSE(rspec.withholds());
-
-  CHECK_FALSE(HangingRunner{.libraries = {"/g/lib/minitest.rb"}}.withholds());
-  CHECK(HangingRunner{.libraries = {"/g/lib/minitest/reporters.rb"}}.withholds());
-
+TEST_CASE("unittest without its plugin withholds results if it is quiet") {
   HangingRunner unittest{{"python3", "test_a.py"}, {"/l/unittest/__init__.py"}};
   CHECK_FALSE(unittest.withholds());
   unittest.contents = "unittest.main(verbosity=0)";
@@ -133,8 +121,9 @@ TEST_CASE("a runner that exits with 0 before its summary has stopped early") {
   CHECK(has_died({"node", "mocha"}, mocha, {"\n"}));
   CHECK_FALSE(has_died({"node", "mocha", "-R", "./mine.js"}, mocha, {"\n"}));
   CHECK_FALSE(has_died({"node", "mocha", "--version"}, mocha, {"10.8.2\n"}));
-  CHECK(has_died({"ruby", "rspec"}, rspec, {".", "\n2 examples, 0 failures\n"}));
-  CHECK_FALSE(has_died({"ruby", "rspec"}, rspec, {".", "*", "\n2 examples, 0 failures\n"}));
+  CHECK(has_died({"ruby", "rspec"}, rspec, {"loading\n"}));
+  CHECK(has_died({"node", "jest"}, {"/m/@jest/core/build/a.js"}, {"connecting\n"}));
+  CHECK_FALSE(has_died({"node", "jest", "--listTests"}, {"/m/@jest/core/build/a.js"}, {"a.js\n"}));
   CHECK(has_died({"shop.test"}, {}, {"=== RUN   TestA\n"}));
   CHECK_FALSE(has_died({"shop.test"}, {}, {"no database\n"}));
 }
@@ -190,20 +179,15 @@ TEST_CASE("a similar test does not stand in for the guarded one") {
   CHECK(junit("tests.test_cart").has_passed({"test_cart.py::test_a"}));
   CHECK_FALSE(junit("tests.test_cart.B").has_passed({"tests/test_cart.py::A::test_a"}));
   CHECK_FALSE(read_test_output("1..1\nok 1 - keeps\n").has_passed({"keeps", "in S"}));
-
-  const TestOutput jest =
-      read_test_output("  A\n    B\n      ✓ keeps (3 ms)\nTest Suites: 1 passed, 1 total\n");
-  CHECK(jest.has_passed({"A › B › keeps"}));
-  for (const char* name : {"keeps", "A › keeps", "C › B › keeps"})
-    CHECK_FALSE(jest.has_passed({name}));
+  CHECK_FALSE(read_test_output("  A\n    ✓ keeps\n").has_passed({"keeps"}, [](auto&&...) {
+    return false;
+  }));
 }
 
 TEST_CASE("the output of a test may separate its name from its result") {
   const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
-    return read_test_output(text).has_passed(key, false, [](auto&&...) { return false; });
+    return read_test_output(text).has_passed(key, [](auto&&...) { return false; });
   };
-  CHECK(has_passed("A#test_0003_a = hello\n0.00 s = .\nA#test_b = 0.00 s = .", {"A#test_0002_a"}));
-  CHECK_FALSE(has_passed("A#test_a = hello\n0.00 s = S\nA#test_b = 0.00 s = .", {"A#test_a"}));
   const std::string test = "test_a (m.A) ... hello\n", totals = "Ran 1 test in 0.1s\nOK";
   CHECK(has_passed(test + "ok\n" + totals, {"test_a", "in m.A"}));
   CHECK_FALSE(has_passed(test + totals + " (skipped=1)\n" + totals, {"test_a", "in m.A"}));
@@ -215,11 +199,7 @@ TEST_CASE("the output of a test may separate its name from its result") {
   CHECK(read_test_output(test + "ok\nFAIL\ntest_b (m.A) ... ").has_unnamed_failure);
   CHECK(read_test_output(test + "waiting: FAIL\ntest_b (m.A) ... ").has_unnamed_failure);
   CHECK_FALSE(read_test_output(test + "level ERROR\nok\ntest_b (m.A) ... ").has_unnamed_failure);
-  CHECK(has_passed("  A\n{\n  id: 7\n}\n    ✔ keeps\n  1 passing (1s)\n", {"keeps", "in A"}));
   CHECK(has_passed("\nA\n  test_a     PASS (0.00s)\n", {"A#test_a"}));
-  CHECK_FALSE(
-      has_passed("A#test_0001_a = 0.00 s = S\nA#test_0002_a = 0.00 s = .", {"A#test_0001_a"}));
-  CHECK_FALSE(has_passed("A#test_500_a = 0.00 s = .", {"A#test_404_a"}));
   CHECK(has_passed(" ✓ |node| a.js > x", {"|node| a.js > x"}));
   CHECK_FALSE(read_test_output(" ✓ |web| a.js (1 test) 1ms").has_passed({"|node| a.js > x"}));
   CHECK(has_passed("--- PASS: TestLint/a.py (0s)", {"TestLint/a.py"}));
@@ -238,7 +218,6 @@ TEST_CASE("the namesakes of a test include the rows of its table") {
   CHECK(count("a.py::t[row0] PASSED\na.py::u[row0] PASSED\nFAILED a.py::t[row1] - no",
               {"a.py::t[row1]"}) == 2);
   CHECK(count("--- PASS: T/a (0s)\n--- FAIL: T/a#01 (0s)\n--- PASS: T/b (0s)", {"T/a#01"}) == 2);
-  CHECK(count("  A\n    ✔ b\n    ✔ b\n  C\n    ✔ b\n  3 passing (1ms)", {"b", "in A"}) == 2);
   CHECK(count("a.py::t[0] PASSED\na.py::t[0] ERROR\na.py::t[1] PASSED\na.py::t[2] XFAIL",
               {"a.py::t[0] (teardown)"}) == 2);
 
@@ -249,14 +228,11 @@ TEST_CASE("the namesakes of a test include the rows of its table") {
 
 TEST_CASE("a fixture has passed only if a test that depends on it has") {
   const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
-    return read_test_output(text).has_passed(key, false, [](auto&&...) { return false; });
+    return read_test_output(text).has_passed(key, [](auto&&...) { return false; });
   };
-  const std::string totals = "  1 passing (1ms)\n";
   for (const char* hook :
        {"\"before all\" hook in \"S\"", "\"after each\" hook: x for \"keeps\""}) {
-    CHECK(has_passed("  S\n    T\n      ✔ keeps\n" + totals, {hook, "in S"}));
     CHECK(has_passed(R"(["pass",{"title":"keeps","fullTitle":"S keeps"}])", {hook, "in S"}));
-    CHECK_FALSE(has_passed("  S\n  S T\n    ✔ keeps\n" + totals, {hook, "in S"}));
     CHECK_FALSE(
         has_passed(R"(["pass",{"title":"keeps","fullTitle":"S T keeps"}])", {hook, "in S"}));
   }
@@ -271,38 +247,9 @@ TEST_CASE("a fixture has passed only if a test that depends on it has") {
   CHECK_FALSE(has_passed(pytest, {"a.py::test_b (teardown)"}));
 }
 
-TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
-  const TestOutput mocha = read_test_output(
-      "\n  ✔ pays\n  A\n    - keeps\n\n  B\n{\n  id: 7\n}\n    C\n      ✔ keeps (80ms)\n\n  2 "
-      "passing (1s)\n");
-  CHECK(mocha.has_passed({"keeps", "in B C"}));
-  CHECK(mocha.has_passed({"pays", "in the root suite"}));
-  const TestOutput logs = read_test_output("  A\n  { id: 2 }\n    ✔ keeps\n  1 passing (1s)\n");
-  CHECK_FALSE(
-      read_test_output("  A\n  B\n    ✔ keeps\n  1 passing (1s)\n").has_passed({"keeps", "in A"}));
-  CHECK(logs.has_passed({"keeps", "in A"}));
-  CHECK_FALSE(logs.has_passed({"keeps", "in A"}, false, [](auto&&...) { return false; }));
-  for (const char* cause : {"in A", "in B", "in D"})
-    CHECK_FALSE(mocha.has_passed({"keeps", cause}));
-  CHECK(read_test_output("    B keeps: \r  ✔ B keeps: 1ms\n  1 passing (2ms)\n")
-            .has_passed({"keeps", "in B"}));
+TEST_CASE("a failure of Mocha has the titles of all its suites") {
   CHECK(read_test_output("  1 failing\n  1) B\n       C\n         keeps:\n")
             .has_failed({"keeps", "in B C"}));
-
-  const std::string totals = "\n3 examples, 0 failures\n",
-                    filter = "Run options: exclude {:slow=>true}\n";
-  const TestOutput rspec = read_test_output(
-      filter + "\nCart\n  #add\nconnected\n    works\n  #clear\n    works (PENDING: later)\n" +
-      totals);
-  CHECK(rspec.has_passed({"Cart#add works"}));
-  CHECK_FALSE(rspec.has_passed({"Cart#clear works"}));
-  CHECK_FALSE(rspec.has_passed({"Shop#add works"}));
-  CHECK(read_test_output("...\n" + totals).has_passed({"Cart works"}));
-  CHECK(read_test_output("Run options: include {:focus=>true}\nAll examples were filtered out; "
-                         "ignoring {:focus=>true}\n" +
-                         totals)
-            .has_passed({"Cart works"}));
-  CHECK_FALSE(read_test_output(filter + "...\n" + totals).has_passed({"Cart works"}));
 }
 
 TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") {
@@ -319,7 +266,7 @@ TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") 
 
 TEST_CASE("a line that a test of Minitest prints is not the title of a suite") {
   const auto failed_name = [](const std::string& line, const std::string& declared) {
-    const TestFiles files{.declares = [&](const TestScope& test) { return test.name == declared; }};
+    const TestFiles files{.has_run = [&](const TestScope& test) { return test.name == declared; }};
     const std::string text =
         "\nA\n  test_a     PASS (0.00s)\n\n" + line + "\n  test_b     FAIL (0.00s)\n";
     return joined(spec_names(read_test_output(text, files).failed), ",");
@@ -341,6 +288,11 @@ TEST_CASE("a Go test has a failure of its own if the source of its message says 
                     message = "    a_test.go:2: leak\n";
   CHECK(names(parent + message + subtest, "t.Error(err)") == "T/a,T");
   CHECK(names(parent + message + subtest, "t.Log(leak)") == "T/a");
+  const std::string call = "audit(t)\nfunc audit(t *testing.T) {\n\t";
+  CHECK(names(parent + message + subtest, call + "t.Errorf(\"no\")\n}") == "T/a,T");
+  CHECK(names(parent + message + subtest, call + "t.Logf(\"ok\")\n}") == "T/a");
+  CHECK(names(parent + message + subtest, "lib.Audit(t)") == "T/a,T");
+  CHECK(names(parent + message + subtest, "logger.Info(\"no leak\")") == "T/a");
   CHECK(names(parent + subtest + "    " + message, "t.Error(err)") == "T/a");
   CHECK(names("=== CONT  T\n" + message + parent + subtest, "require.NoError(t, err)") == "T/a,T");
   CHECK(names("=== RUN   T/a\n" + message + parent + subtest, "t.Error(err)") == "T/a");
@@ -350,18 +302,14 @@ TEST_CASE("a Go test has a failure of its own if the source of its message says 
               "t.Fatal()") == "T/a,T");
 }
 
-TEST_CASE("a dry run is recognized by its options") {
+TEST_CASE("a dry run of pytest without its plugin is recognized by its options") {
   const auto is_dry = [](const char* library, const char* option, const std::string& files) {
-    RunnerProgress progress([](int) { return "."; }, [&](const std::string&) { return files; });
+    RunnerProgress progress(find_nothing, [&](const std::string&) { return files; });
     progress.on_program_start({"runner", {"runner", option}}, 2, 0);
     progress.on_file_read(library, 2);
     progress.on_main_exit({});
     return progress.has_only_dry_runs();
   };
-  CHECK(is_dry("/g/rspec/core/a.rb", "--dry-run", ""));
-  CHECK(is_dry("/g/rspec/core/a.rb", "-fd", "--color --dry-run"));
-  CHECK_FALSE(is_dry("/g/rspec/core/a.rb", "-fd", "# --dry-run"));
-  CHECK(is_dry("/m/mocha/lib/reporters/a.js", "-b", R"({"mocha": {"dryRun": true}})"));
   CHECK(is_dry("/l/_pytest/a.py", "-q", "[pytest]\naddopts =\n  --setup-plan"));
   CHECK_FALSE(is_dry("/l/_pytest/a.py", "-q", "[testenv]\ncommands = pytest --setup-plan"));
 }

@@ -127,7 +127,7 @@ class TracedHost final : public Host {
     const std::filesystem::path folder = thread->tracee.path_of(AT_FDCWD);
     return RunningProcess{thread->process.program.name,
                           folder.lexically_relative(kernel_.options.files.working_folder),
-                          thread->process.program.arguments};
+                          thread->process.program.arguments, thread->process.parent};
   }
 
   bool is_syncing() const override {

@@ -14,6 +14,7 @@
 #include "sim/process/kernel/restored_family.hpp"
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/kernel/traps.hpp"
+#include "sim/process/platform/initial_stack.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -108,6 +109,8 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
   process.program = {binary.filename(), read_list("cmdline"), read_list("environ")};
   if (const auto& notify = process.job->command.on_program_start)
     notify(process.program, process.id, process.parent);
+  if (const auto& variables_for = process.job->command.extra_environment)
+    set_initial_variables(thread.tracee, variables_for(process.program));
   process.code = {};
   process.alone_since = kernel.clock.monotonic();
   add_code(kernel, thread, 0, ~Address{0});

@@ -6,20 +6,17 @@
 #include <sys/syscall.h>
 
 #include "sim/process/platform/call_result.hpp"
+#include "sim/process/platform/initial_stack.hpp"
 #include "sim/process/platform/vdso.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
-// Replaces the kernel's vDSO and random bytes in the auxiliary vector, which follows the arguments
-// and the environment on the new program's stack (System V ABI for x86-64, "Process
-// Initialization"). Returns the path that was passed to execve(2).
+// Replaces the kernel's vDSO and random bytes in the auxiliary vector. Returns the path that was
+// passed to execve(2).
 std::string rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_bytes) {
-  const Address stack = tracee.registers().rsp;
-  Address at = stack + 8 * (tracee.get<std::uint64_t>(stack) + 2);
-  while (tracee.get<Address>(at) != 0) at += 8;
   std::string path;
-  for (at += 8;; at += sizeof(Elf64_auxv_t)) {
+  for (Address at = find_auxiliary_vector(tracee);; at += sizeof(Elf64_auxv_t)) {
     const auto entry = tracee.get<Elf64_auxv_t>(at);
     if (entry.a_type == AT_NULL) return path;
     if (entry.a_type == AT_EXECFN) path = tracee.read_string(entry.a_un.a_val);

@@ -23,6 +23,18 @@
 namespace ordeal::sim::process {
 namespace {
 
+// See Command::on_channel_write.
+class ChannelFile final : public RealFile {
+ public:
+  using RealFile::RealFile;
+  bool intercepts_writes() const override { return true; }
+  Result write_at(std::string_view bytes, std::optional<off_t> /*offset*/) override {
+    const Process& writer = kernel().scheduler.caller->process;
+    if (const auto& notify = writer.job->command.on_channel_write) notify(bytes, writer.id);
+    return std::ssize(bytes);
+  }
+};
+
 // Opening
 
 // Returns the observer for a descriptor that is open for writing, or null if it needs none.
@@ -34,8 +46,11 @@ std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
     return nullptr;
   const std::shared_ptr<Journal::Inode> inode =
       system.file_system.journal.find(reopening_path(shared));
-  if (!inode && is_record_file(system, path_of(shared)))
+  const std::string path = inode ? "" : path_of(shared);
+  if (is_record_file(system, path))
     return std::make_shared<RecordFile>(system.file_system, std::move(shared));
+  if (path == kChannelFile)
+    return std::make_shared<ChannelFile>(system.file_system, std::move(shared));
   if (!inode) return std::make_shared<RealFile>(system.file_system, std::move(shared));
   return std::make_shared<DiskFile>(system.file_system, std::move(shared), inode,
                                     name_of_descriptor(call, descriptor));

@@ -170,6 +170,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
   guards.tests = count_guarded_tests(shrunk, key, result);
+  guards.test_file = result.cluster.guarded_test_file;
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&

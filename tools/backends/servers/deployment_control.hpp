@@ -36,6 +36,7 @@ struct ExpectedFailures {
   std::vector<KnownFailure> known;
   FailurePattern guarded;           ///< Empty unless the scenario is a regression.
   std::uint64_t guarded_tests = 1;  ///< See RegressionGuard::tests.
+  std::string guarded_test_file;    ///< See RegressionGuard::test_file.
 };
 
 class DeploymentControl {
@@ -45,8 +46,8 @@ class DeploymentControl {
   /// Has the group of the test runner; see with_test_runner().
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
-  /// Raises ClusterResult::guarded_tests to `count`.
-  virtual void report_guarded_tests(std::uint64_t count) = 0;
+  /// Raises ClusterResult::guarded_tests to `count`. The first call sets its `guarded_test_file`.
+  virtual void report_guarded_tests(std::uint64_t count, const std::string& file) = 0;
 
   // Readiness
 

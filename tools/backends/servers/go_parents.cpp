@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <iterator>
 #include <set>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -10,16 +11,50 @@
 namespace ordeal::tools {
 namespace {
 
-// The location of a message from a helper is the call of that helper, which may have any name.
-bool reports_failure(const std::string& source, std::size_t line_number) {
-  static const LogPattern failure(
-      "(^|[^a-z])(t|tb|b)\\.(Error|Fatal)|(assert|require)\\.|[Ll]eak|"
-      "^\t*(defer )?([a-z]+\\.)?([Aa]ssert|[Cc]heck|[Ee]xpect|[Mm]ust|[Rr]equire|[Vv]erify)");
-  static const LogPattern log("\\.Logf?\\(");
-  const std::vector<std::string> lines = split_at(source, '\n');
+using Lines = std::vector<std::string>;
+
+// Returns the source of the function or the method `name`, or an empty string.
+std::string find_function(const std::string& name, const Lines& sources) {
+  const LogPattern head("^func (\\([^)]*\\) )?" + name + "[[(]");
+  std::string text;
+  for (const std::string& source : sources) {
+    for (const std::string& line : split_at(source, '\n')) {
+      if (text.empty() && !head.match(line)) continue;
+      text += line + '\n';
+      if (line.ends_with('}') && !line.starts_with('\t')) return text;
+    }
+  }
+  return text;
+}
+
+// Returns true if `statement` may fail the test. A function outside `sources` may do so if it gets
+// the test as an argument or has the name of an assertion; otherwise it is taken for a logger.
+bool may_fail_test(const std::string& statement, const Lines& sources) {
+  static const LogPattern log("\\.Logf?\\("), call("([A-Za-z_][A-Za-z0-9_]*)\\("),
+      failure(
+          "(^|[^a-z])(t|tb|b|T\\(\\))\\.(Error|Fatal|Fail)|[(,] ?(t|tb|b|[a-z]+\\.t)[,)]|"
+          "(^|[\t\n .])([Aa]ssert|[Cc]heck|[Ee]xpect|[Mm]ust|[Rr]equire|[Vv]erify)[A-Za-z]*[.(]");
+  if (log.match(statement)) return false;
+  if (const std::optional<std::string> name = call.match(statement)) {
+    const std::string helper = find_function(*name, sources);
+    if (!helper.empty())
+      return !log.match(helper) || failure.match(helper.substr(helper.find('{') + 1));
+  }
+  return failure.match(statement).has_value();
+}
+
+// The location of a message from a helper is the call of that helper. That of a deferred call is
+// the end of its function.
+bool reports_failure(const std::string& source, std::size_t line_number, const Lines& sources) {
+  static const LogPattern deferred("^[\t ]*defer ([^f]|f[^u])");
+  const Lines lines = split_at(source, '\n');
   if (line_number == 0 || line_number > lines.size()) return false;
-  const std::string& line = lines[line_number - 1];
-  return !log.match(line) && failure.match(line);
+  if (lines[line_number - 1].find('(') != std::string::npos)
+    return may_fail_test(lines[line_number - 1], sources);
+  for (std::size_t i = line_number - 1; i > 0 && !lines[i].starts_with("func "); --i) {
+    if (deferred.match(lines[i]) && may_fail_test(lines[i], sources)) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -46,9 +81,6 @@ void add_failed_go_parents(const std::vector<std::string>& lines, const SourceRe
     const auto is_failed_subtest = [&](const ReportedTest& each) {
       return each.result == ReportedTest::Result::failed && each.name.starts_with(test.name + '/');
     };
-    const auto has_failure = [&](const std::string& source) {
-      return reports_failure(source, std::strtoull(parts[4].c_str(), nullptr, 10));
-    };
     if (!seen.insert(test.name + parts[0]).second || has_test(report.cases, test) ||
         std::ranges::none_of(report.cases, is_failed_subtest))
       continue;
@@ -58,6 +90,11 @@ void add_failed_go_parents(const std::vector<std::string>& lines, const SourceRe
       return source.find("func " + test.name.substr(0, test.name.find('/')) + '(') == source.npos;
     };
     if (!std::ranges::all_of(sources, is_foreign)) std::erase_if(sources, is_foreign);
+    Lines helpers = sources;
+    std::ranges::copy(read_sources(""), std::back_inserter(helpers));
+    const auto has_failure = [&](const std::string& source) {
+      return reports_failure(source, std::strtoull(parts[4].c_str(), nullptr, 10), helpers);
+    };
     if (std::ranges::any_of(sources, has_failure)) report.cases.push_back(test);
   }
 }

@@ -10,11 +10,12 @@
 
 namespace ordeal::tools {
 
-/// Returns the contents of the files that may be meant by a name without folders.
+/// Returns the contents of the files that may be meant by a name without folders, or of all test
+/// files if it is empty.
 using SourceReader = std::function<std::vector<std::string>(const std::string& name)>;
 
-/// Adds the tests with a failed subtest whose own messages come from a call such as t.Error()
-/// or an assertion.
+/// Adds the tests with a failed subtest whose own messages come from a call such as t.Error(), an
+/// assertion, or a helper that does more than log.
 /// REQUIRES: `report` has the result of read_go_tests().
 void add_failed_go_parents(const std::vector<std::string>& lines, const SourceReader& read_sources,
                            TestReport& report);

@@ -113,14 +113,6 @@ TestScope with_jest_suite(TestScope scope, const std::vector<std::string>& lines
   return scope;
 }
 
-bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {
-  static const LogPattern skipped("^  +(-|○ skipped) (.+)$");
-  return std::ranges::any_of(lines, [&](const std::string& line) {
-    const std::vector<std::string> parts = skipped.groups(line);
-    return !parts.empty() && parts[2] == name;
-  });
-}
-
 std::optional<std::string> javascript_file(const std::string& line) {
   static const LogPattern jest("^ ?(PASS|FAIL) +([^ ].*\\.[a-z]+)( \\([0-9].*\\))*$"),
       vitest("^ (✓|❯|×) ([^>]*[^ >])( +\\([1-9][0-9]* tests?[ )]| > )");

@@ -26,9 +26,6 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report);
 /// suite to the root suite.
 TestScope with_jest_suite(TestScope scope, const std::vector<std::string>& lines);
 
-/// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite.
-bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name);
-
 /// Returns the file whose result Jest or Vitest reports in `line`, if any.
 std::optional<std::string> javascript_file(const std::string& line);
 

@@ -41,15 +41,6 @@ nlohmann::json mocha_options_in_package(const RunnerFacts& facts) {
                                                                    : nlohmann::json::object();
 }
 
-bool is_mocha_dry_run(const RunnerFacts& facts) {
-  static const LogPattern option(" --dry-run(=true)? "),
-      setting("(^|\n)[^#/\n]*dry(-r|R)un[\"']? *: *true");
-  return option.match(options_of(facts.program, "MOCHA_OPTIONS")) ||
-         setting.match(mocha_options_in_package(facts).dump(0) + '\n' +
-                       contents_of(facts, {".mocharc.cjs", ".mocharc.js", ".mocharc.yaml",
-                                           ".mocharc.yml", ".mocharc.jsonc", ".mocharc.json"}));
-}
-
 // A configuration file may compute the name of the reporter.
 bool has_mocha_begun_run(const RunnerFacts& facts) {
   static const LogPattern last_choice("^.* (-R|--reporter)[= ]*([^- ][^ ]*)"),
@@ -98,6 +89,18 @@ bool has_vitest_begun(const RunnerFacts& facts) {
   return facts.command_libraries.contains(kVitestWorker);
 }
 
+// Node.js exits with 0 if a global set-up awaits something that cannot happen any more.
+template <bool (*has_begun)(const RunnerFacts&)>
+bool is_in_global_setup(const RunnerFacts& facts) {
+  static const LogPattern no_run(
+      "^(-[hv]|--(help|version|init|list-?[Tt]ests|show-?[Cc]onfig|clear-?[Cc]ache|merge-?[Rr]"
+      "eports.*)|"
+      "init|list|complete)$");
+  return runner_of_command(facts.program) != nullptr && !has_begun(facts) &&
+         (facts.is_observed || !facts.output.empty()) &&
+         !has_match(facts.program.arguments, no_run);
+}
+
 // `node --test` reports its files in order, even if they run at once.
 bool does_node_withhold(const RunnerFacts& facts) {
   static const LogPattern reporter("--test-reporter[= \n]"),
@@ -111,7 +114,7 @@ bool does_node_withhold(const RunnerFacts& facts) {
 std::set<std::string> outermost_node_titles(const std::string& path, const std::string& source) {
   std::set<std::string> titles;
   if (source.find("node:test") == source.npos) return titles;
-  for (const TestPath& test : declared_tests({{path, source}}, false).tests) {
+  for (const TestPath& test : declared_tests({{path, source}}).tests) {
     const std::string& title = test.suites.empty() ? test.title : test.suites.front();
     // TAP escapes `#`. The call excludes other escapes, and helpers that are named like tests.
     static const LogPattern plain("^[A-Za-z0-9]([A-Za-z0-9 _.,:/'-]*[A-Za-z0-9])?$");
@@ -154,9 +157,7 @@ const RunnerSpec& mocha_spec() {
       .mark = LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
       .summary = LogPattern(
           "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
-      .count = LogPattern("^  ([0-9]+) passing( \\(|$)"),
       .has_begun_run = has_mocha_begun_run,
-      .is_dry_run = is_mocha_dry_run,
       .withholds_results = does_mocha_withhold,
       .read = read_mocha_events,
       .begins_with_empty_line = true};
@@ -174,8 +175,7 @@ const RunnerSpec& jest_spec() {
                                .libraries = {"/@jest/core/build/"},
                                .mode_libraries = {kJestCircus, kJestJasmine},
                                .summary = LogPattern("^Test Suites: |^No tests found"),
-                               .count = LogPattern("^Tests: .* ([0-9]+) total$"),
-                               .reports_filter = true,
+                               .has_begun_run = is_in_global_setup<has_jest_begun>,
                                .withholds_results = has_jest_begun};
   return spec;
 }
@@ -188,8 +188,7 @@ const RunnerSpec& vitest_spec() {
       .mode_libraries = {kVitestWorker},
       .mark = LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
       .summary = LogPattern("^ *Test Files |^</testsuites>|^1\\.\\.[0-9]"),
-      .count = LogPattern("^ +Tests  .*\\(([0-9]+)\\)$"),
-      .reports_filter = true,
+      .has_begun_run = is_in_global_setup<has_vitest_begun>,
       .withholds_results = has_vitest_begun};
   return spec;
 }

@@ -1,5 +1,7 @@
 #include "tools/backends/servers/passed_runners.hpp"
 
+#include <algorithm>
+
 namespace ordeal::tools {
 namespace {
 
@@ -10,18 +12,22 @@ void append(PassedRunners::Output& sum, const PassedRunners::Output& more) {
 
 }  // namespace
 
+bool PassedRunners::Runner::is_set_aside() const {
+  return state.is_running || (spec != nullptr && ends_with_passing_summary(*spec, output.text));
+}
+
 PassedRunners::Output& PassedRunners::output_of(int process) {
-  const auto runner = runners_.find(process);
-  return outputs_[runner != runners_.end() ? runner->second : 0];
+  const auto owner = owners_.find(process);
+  return owner != owners_.end() ? runners_[owner->second].output : other_;
 }
 
 void PassedRunners::on_program_start(const sim::process::ExecutedProgram& program, int process,
                                      int parent) {
-  if (const auto runner = runners_.find(parent); runner != runners_.end()) {
-    runners_[process] = runner->second;
+  if (const auto owner = owners_.find(parent); owner != owners_.end()) {
+    owners_[process] = owner->second;
   } else if (const RunnerSpec* spec = runner_of_command(program)) {
-    specs_[process] = spec;
-    runners_[process] = process;
+    runners_[process].spec = spec;
+    owners_[process] = process;
   }
 }
 
@@ -33,21 +39,38 @@ void PassedRunners::on_output(std::string_view bytes, int process) {
   append_output(output_of(process).text, bytes);
 }
 
-void PassedRunners::on_child_exit(const sim::process::ChildExit& child) {
-  runners_.erase(child.id);
-  if (!outputs_.contains(child.id)) return;
-  if (!child.status.is_success() || !has_passed(child.id)) append(outputs_[0], outputs_[child.id]);
-  outputs_.erase(child.id);
+void PassedRunners::on_event(const RunnerEvent& event, int process) {
+  if (event.kind == RunnerEvent::Kind::begin) owners_.emplace(process, process);
+  const auto entry = owners_.find(process);
+  if (entry == owners_.end()) return;
+  const int owner = entry->second;
+  Runner& runner = runners_[owner];
+  runner.state.add(event);
+  if (event.kind != RunnerEvent::Kind::end || runner.spec != nullptr) return;
+  if (runner.state.has_failed() || runner.state.is_aborted) append(other_, runner.output);
+  runners_.erase(owner);
+  std::erase_if(owners_, [&](const auto& each) { return each.second == owner; });
 }
 
-bool PassedRunners::has_passed(int runner) const {
-  return runner != 0 && ends_with_passing_summary(*specs_.at(runner), outputs_.at(runner).text);
+void PassedRunners::on_child_exit(const sim::process::ChildExit& child) {
+  owners_.erase(child.id);
+  const auto runner = runners_.find(child.id);
+  if (runner == runners_.end() || runner->second.state.is_running) return;
+  if (!child.status.is_success() || !runner->second.is_set_aside())
+    append(other_, runner->second.output);
+  runners_.erase(runner);
+  std::erase_if(owners_, [&](const auto& each) { return each.second == child.id; });
+}
+
+bool PassedRunners::has_unended_run() const {
+  return std::ranges::any_of(runners_,
+                             [](const auto& each) { return each.second.state.is_running; });
 }
 
 PassedRunners::Output PassedRunners::other_output() const {
-  Output sum;
-  for (const auto& [runner, output] : outputs_) {
-    if (!has_passed(runner)) append(sum, output);
+  Output sum = other_;
+  for (const auto& [id, runner] : runners_) {
+    if (!runner.is_set_aside()) append(sum, runner.output);
   }
   return sum;
 }

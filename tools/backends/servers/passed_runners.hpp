@@ -1,12 +1,14 @@
 #pragma once
-// Separates the output of the test runners that have passed from the rest of a test command's. The
-// tests of such a runner may print or write anything, including the failures of other runners.
+// Sets aside the output of the test runners that have passed, and of those that have not ended
+// their run, whose events name their failures. The tests of such a runner may print or write
+// anything, including the failures of other runners.
 
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
 
+#include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 
 namespace ordeal::tools {
@@ -23,19 +25,30 @@ class PassedRunners {
   void on_file_created(const std::string& path, int process);
   void on_output(std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
+  /// Receives the events that RunnerProgress::on_event() accepts.
+  void on_event(const RunnerEvent& event, int process);
 
-  /// Returns the output of the command, without that of the runners that have passed and of their
-  /// descendants. A runner has passed if its summary says so, and it has not exited with a failure.
-  /// REQUIRES: the first process has succeeded.
+  /// Returns true if a runner has begun a run, and has not ended it.
+  bool has_unended_run() const;
+  /// Returns the output of the command, without that of those runners and of their descendants. A
+  /// runner has passed if its events say so, or if its summary does and it has not exited with a
+  /// failure.
   Output other_output() const;
 
  private:
-  Output& output_of(int process);
-  bool has_passed(int runner) const;
+  struct Runner {
+    const RunnerSpec* spec = nullptr;  // Null if a script calls it; only its runs then count.
+    RunnerState state = {};
+    Output output = {};
 
-  std::map<int, int> runners_;  // The outermost runner above each process, or the process itself.
-  std::map<int, const RunnerSpec*> specs_;  // By the process id of the runner.
-  std::map<int, Output> outputs_;  // By the process id of the running runner, or else at 0.
+    bool is_set_aside() const;
+  };
+
+  Output& output_of(int process);
+
+  std::map<int, int> owners_;  // The outermost runner above each process, or the process itself.
+  std::map<int, Runner> runners_;  // By process id.
+  Output other_;
 };
 
 }  // namespace ordeal::tools

@@ -1,4 +1,4 @@
-// Implements TestOutput::has_passed() and TestOutput::count_namesakes().
+// Implements the functions of test_output.hpp that find the guarded test in the text of a runner.
 
 #include <algorithm>
 #include <optional>
@@ -7,8 +7,6 @@
 
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/prove_output.hpp"
-#include "tools/backends/servers/ruby_runners.hpp"
-#include "tools/backends/servers/test_outlines.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/servers/unittest_progress.hpp"
 
@@ -18,63 +16,23 @@ namespace {
 using Lines = std::vector<std::string>;
 constexpr auto kPassed = ReportedTest::Result::passed, kSkipped = ReportedTest::Result::skipped;
 
-// Returns true if the runner has skipped a test, or has ended its session early.
+// Returns true if the summary of Vitest counts a test that has not run.
 bool has_skips(const Lines& lines) {
-  static const LogPattern skips(
-      "[1-9][0-9]* (skipped|skips|pending|ignored|xfailed|todo,|todo \\()|"
-      "expected failures=|^!+ .*(Exit|Interrupt|stopping after)|"
-      "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
-      "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,");
+  static const LogPattern skips("[1-9][0-9]* (skipped|todo)");
   return has_match(lines, skips);
 }
 
-std::string without_teardown(const std::string& name) {
-  return name.ends_with(kTeardownSuffix) ? name.substr(0, name.rfind(kTeardownSuffix)) : name;
-}
-
-// A fixture, a hook or a file is listed only if it fails. Returns the tests that depend on the one
-// that `failure` names, or nullopt if it names a test.
-std::optional<TestScope> dependent_tests(const TestScope& failure) {
-  static const LogPattern fixture("^(setUp|tearDown)(Class|Module)?$"),
-      hook("^\"(before|after) (all|each)\" hook(: .*)? (for|in) \"(.*)\"$");
-  const auto& [name, suite, is_nested] = failure;
-  if (const Lines parts = hook.groups(name); !parts.empty()) {
-    if (parts[4] == "for") return TestScope{parts[5], suite, true};
-    return TestScope{"", suite.empty() && parts[5] != "{root}" ? parts[5] : suite, true};
-  }
-  if (fixture.match(name) || name == kWholeSuite) return TestScope{"", suite, true};
-  if (name.ends_with(".py") || suite.starts_with("unittest.loader._FailedTest"))
-    return TestScope{"", name, true};
-  if (!name.ends_with(kTeardownSuffix)) return std::nullopt;
-  return TestScope{without_teardown(name), suite};
-}
-
-void add_minitest_results(const Lines& lines, std::vector<ReportedTest>& results) {
-  static const LogPattern start("^([^ ].*#test_.*) = "), outcome("[0-9] s = ([.FES])$");
-  std::optional<std::string> running;
-  for (const std::string& line : lines) {
-    const std::optional<std::string> mark = outcome.match(line);
-    if (const auto name = start.match(line.substr(0, mark ? line.rfind(" s = ") : line.npos)))
-      running = name;
-    if (running && (mark == "." || mark == "S"))
-      results.push_back({*running, "", mark == "." ? kPassed : kSkipped});
-    if (mark) running.reset();
-  }
-}
-
 // Returns the tests that the verbose text of a runner lists as passed, and the skipped ones of
-// pytest and Minitest.
+// pytest.
 std::vector<ReportedTest> results_in_text(const Lines& lines) {
   static const LogPattern duration(" \\(?[0-9]+ ?ms\\)?$"), vitest_file("✓ .*\\([0-9]+ tests?[ )]");
   static const LogPattern patterns[] = {LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
                                         LogPattern("^(.+::.+) PASSED"),             // pytest
                                         LogPattern("^\\[gw[0-9]+] .*PASSED (.+::.*[^ ])"),
-                                        LogPattern("^ *✓ (.+)$"),   // Jest and Vitest
-                                        LogPattern("^ *✔ (.+)$")};  // Mocha
+                                        LogPattern("^ *✓ (.+ > .+)$")};  // Vitest
   static const LogPattern pytest_skip("^(.+::.+) (SKIPPED|XFAIL)");
   if (has_match(lines, vitest_file)) return {};  // This reporter lists only the slow tests.
   std::vector<ReportedTest> results = read_unittest_progress(lines).passed;
-  add_minitest_results(lines, results);
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns) {
       if (const auto name = pattern.match(duration.replace_all(line, "")))
@@ -100,17 +58,6 @@ bool is_same_test(const TestScope& scope, const ReportedTest& test) {
          (wanted.ends_with(own) || own.ends_with(wanted));
 }
 
-// Mocha joins the titles of suites with spaces, so the sources decide whether one is nested.
-bool is_in(const TestScope& scope, const ReportedTest& test, const TestFinder& find) {
-  if (!scope.is_nested) return is_same_test(scope, test);
-  if (!scope.name.empty() && scope.name != test.name) return false;
-  const std::string& suite = scope.suite;
-  return suite.empty() || suite == kRootSuite || suite == test.suite ||
-         test.name.starts_with(suite + "::") || test.suite.starts_with(suite + '.') ||
-         test.suite.starts_with(suite + " > ") ||
-         (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
-}
-
 bool is_run_go_subtest(const ReportedTest& test, const std::string& parent) {
   return test.result != kSkipped && parent.starts_with("Test") &&
          test.name.starts_with(parent + '/');
@@ -122,7 +69,7 @@ std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
                                         const TestScope& scope, const TestFinder& find) {
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
-    if (is_in(scope, test, find) ||
+    if (is_in_scope(test, scope, find) ||
         (!scope.is_nested && (scope.name == test.suite || is_run_go_subtest(test, scope.name))))
       results.insert(test.result);
   }
@@ -134,11 +81,8 @@ std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
 std::optional<bool> is_listed_as_passed(const TestOutput& output, const TestScope& scope,
                                         const TestFinder& find) {
   const Lines& lines = output.lines;
-  const auto is_declared = [&] { return find(scope, TestEvidence::declared); };
-  const auto is_in_scope = [&](const ReportedTest& test) { return is_in(scope, test, find); };
-  if (std::ranges::any_of(output.failed, is_in_scope)) return false;
-  if (const auto verdict = has_passed_in_outline(output, scope, is_declared)) return verdict;
-  if (has_skipped_javascript_test(lines, scope.name)) return false;
+  const auto is_wanted = [&](const ReportedTest& test) { return is_in_scope(test, scope, find); };
+  if (std::ranges::any_of(output.failed, is_wanted)) return false;
   if (const auto verdict = has_passed_in_cases(output.cases, scope, find)) return verdict;
   if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return verdict;
   // A file that cannot run is in `failed`.
@@ -168,23 +112,51 @@ bool has_left_project(const std::string& name, const Lines& lines) {
          std::ranges::count(lines, name.substr(0, name.find(" > ")), javascript_file) == 0;
 }
 
-// unittest passes a coroutine or a generator without running its body, and only warns.
-bool has_ignored_body(const std::string& name, const Lines& lines) {
+}  // namespace
+
+std::string without_teardown(const std::string& name) {
+  return name.ends_with(kTeardownSuffix) ? name.substr(0, name.rfind(kTeardownSuffix)) : name;
+}
+
+std::optional<TestScope> dependent_tests(const TestScope& failure) {
+  static const LogPattern fixture("^(setUp|tearDown)(Class|Module)?$"),
+      hook("^\"(before|after) (all|each)\" hook(: .*)? (for|in) \"(.*)\"$");
+  const auto& [name, suite, is_nested] = failure;
+  if (const Lines parts = hook.groups(name); !parts.empty()) {
+    if (parts[4] == "for") return TestScope{parts[5], suite, true};
+    return TestScope{"", suite.empty() && parts[5] != "{root}" ? parts[5] : suite, true};
+  }
+  if (fixture.match(name) || name == kWholeSuite) return TestScope{"", suite, true};
+  if (name.ends_with(".py") || suite.starts_with("unittest.loader._FailedTest"))
+    return TestScope{"", name, true};
+  if (!name.ends_with(kTeardownSuffix)) return std::nullopt;
+  return TestScope{without_teardown(name), suite};
+}
+
+// Mocha joins the titles of suites with spaces, so the sources decide whether one is nested.
+bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestFinder& find) {
+  if (!scope.is_nested) return is_same_test(scope, test);
+  if (!scope.name.empty() && scope.name != test.name) return false;
+  const std::string& suite = scope.suite;
+  return suite.empty() || suite == kRootSuite || suite == test.suite ||
+         test.name.starts_with(suite + "::") || test.suite.starts_with(suite + '.') ||
+         test.suite.starts_with(suite + " > ") ||
+         (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
+}
+
+bool TestOutput::has_ignored_body(const std::string& name) const {
   static const LogPattern warning("coroutine '.*' was never awaited|deprecated to return a value");
   return std::ranges::any_of(
       lines, [&](const std::string& line) { return has_word(line, name) && warning.match(line); });
 }
 
-}  // namespace
-
-bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all,
-                            const TestFinder& find) const {
+bool TestOutput::has_passed(const protocols::ViolationKey& wanted, const TestFinder& find) const {
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
   const TestScope own{wanted.subject, suite_of(wanted)};
   const std::optional<TestScope> dependents = dependent_tests(own);
   if (has_match(lines, unexpected_pass) || has_left_project(own.name, lines) ||
-      has_ignored_body(own.name, lines))
+      has_ignored_body(own.name))
     return false;
   // The name of a test may resemble that of a file.
   if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
@@ -192,11 +164,8 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   if (has_node_file_passed(*this, own.name, find)) return true;
   const TestScope scope = dependents.value_or(own);
   if (const auto verdict = is_listed_as_passed(*this, scope, find)) return *verdict;
-  const auto is_plain_failure = [&](const ReportedTest& test) {
-    return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
-  };
-  return (dependents || std::ranges::all_of(cases, is_plain_failure)) && !is_incomplete &&
-         !has_skips(lines) && !has_rspec_filter(lines) && find(scope, TestEvidence::selected);
+  return (dependents || cases.empty()) && !is_incomplete && !has_skips(lines) &&
+         find(scope, TestEvidence::selected);
 }
 
 // A test may be listed in several formats, may have several failures, and may pass before its
@@ -226,8 +195,7 @@ std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted,
     return static_cast<std::size_t>(
         std::max(std::ranges::count_if(cases, counts), std::ranges::count_if(in_text, counts)));
   };
-  const std::size_t in_outline = count_passes_in_outline(*this, own, is_generated);
-  const std::size_t listed = failures.size() + (in_outline > 0 ? in_outline : count(kPassed));
+  const std::size_t listed = failures.size() + count(kPassed);
   // A failure may have stopped the runner. Otherwise, a test that is not listed needs evidence.
   if (failures.empty() && (has_skips(lines) || !find(own, TestEvidence::selected))) return listed;
   const std::size_t in_sources = count_in_sources(own);

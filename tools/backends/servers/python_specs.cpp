@@ -78,7 +78,6 @@ const RunnerSpec& pytest_spec() {
       .mark = LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
       .summary = LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
                             "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s"),
-      .count = LogPattern("([0-9]+) passed.* in [0-9.]+ ?s"),
       .has_begun_run = has_pytest_begun_run,
       .is_dry_run = is_pytest_dry_run};
   return spec;
@@ -89,7 +88,6 @@ const RunnerSpec& unittest_spec() {
                                .libraries = {"/unittest/__"},
                                .mark = LogPattern("^[FE]$"),
                                .summary = LogPattern("^Ran [0-9]+ tests? in "),
-                               .count = LogPattern("^Ran ([0-9]+) tests? in "),
                                .has_begun_run = has_unittest_begun_run,
                                .withholds_results = does_unittest_withhold};
   return spec;

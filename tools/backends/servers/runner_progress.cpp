@@ -1,6 +1,7 @@
 #include "tools/backends/servers/runner_progress.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -22,11 +23,6 @@ bool is_dot(std::string_view bytes) {
   return mark == "." || mark == "*";
 }
 
-bool may_end_with_mark(std::string_view bytes) {
-  const std::string end = without_colors(std::string(bytes.substr(bytes.rfind('\n') + 1)));
-  return end.ends_with('.') || end.ends_with('*') || end.ends_with('F');
-}
-
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tests.insert(sum.tests.end(), more.tests.begin(), more.tests.end());
   sum.tap.insert(sum.tap.end(), more.tap.begin(), more.tap.end());
@@ -39,7 +35,7 @@ void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
 
 void RunnerProgress::identify(int process, const RunnerSpec& spec) {
   Process& runner = running_[process];
-  if (runner.specs.empty()) runner.folder = find_folder_(process);
+  if (runner.specs.empty()) runner.folder = find_process_(process).folder;
   if (std::ranges::count(runner.specs, &spec) == 0) runner.specs.push_back(&spec);
 }
 
@@ -56,6 +52,7 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
     is_observed = entry->second.is_observed && launcher.match(entry->second.program.name) &&
                   !has_match(program.environment, output_sync);
   }
+  running_[process].state = {};
   running_[process].is_observed = is_observed;
   running_[process].program = program;
   running_[process].parent = parent;
@@ -92,7 +89,6 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   stream.outcomes.on_write(bytes);
   const std::string_view text = stream.text;
   stream.marks += is_mark;
-  runner.possible_marks += may_end_with_mark(bytes);
   const bool is_alone =
       stream.has_written_space || text.size() < 2 || text[text.size() - 2] == '\n';
   stream.may_be_printing =
@@ -106,19 +102,50 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
     end_summary(runner, bytes);
 }
 
+// The workers of a runner are within its tests too. CTest reports the results of its children.
+bool RunnerProgress::is_within_test(int process) const {
+  const auto own = running_.find(process);
+  if (own != running_.end() && is_started_by_test(own->second.program)) return true;
+  for (int id = find_process_(process).parent; id != 0;) {
+    const sim::process::RunningProcess ancestor = find_process_(id);
+    const auto entry = running_.find(id);
+    if (ancestor.name == "ctest" || (entry != running_.end() && entry->second.state.is_running))
+      return true;
+    id = ancestor.parent;
+  }
+  return false;
+}
+
+bool RunnerProgress::on_event(RunnerEvent event, int process) {
+  Process& runner = running_[process];
+  if (!runner.is_within_test) runner.is_within_test = is_within_test(process);
+  if (*runner.is_within_test) return false;
+  if (runner.folder.empty()) runner.folder = find_process_(process).folder;
+  runner.state.add(event);
+  if (!event.is_about_test()) return true;
+  if (!event.file.empty())
+    event.file = (std::filesystem::path(runner.folder) / event.file).lexically_normal();
+  test_events_.push_back(std::move(event));
+  return true;
+}
+
+bool RunnerProgress::is_dry_run(const Process& runner) const {
+  return runner.state.has_begun ? runner.state.is_dry : holds(&RunnerSpec::is_dry_run, runner);
+}
+
 // The launcher and the workers of a dry run are runners too, but lack its options.
 void RunnerProgress::count_run(const Process& runner, bool is_at_summary) {
-  if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program)) return;
+  if (!runner.is_runner() || runner.has_summary || is_started_by_test(runner.program)) return;
   const auto parent = running_.find(runner.parent);
   const bool has_parent = parent != running_.end();
-  if (holds(&RunnerSpec::is_dry_run, runner)) {
-    ++dry_runs_;
+  if (is_dry_run(runner)) {
+    has_dry_run_ = true;
     for (auto each = parent; each != running_.end() && !each->second.has_dry_descendant;
          each = running_.find(each->second.parent))
       each->second.has_dry_descendant = true;
   } else if ((is_at_summary || !runner.has_dry_descendant) &&
-             !(has_parent && holds(&RunnerSpec::is_dry_run, parent->second))) {
-    ++real_runs_;
+             !(has_parent && is_dry_run(parent->second))) {
+    has_real_run_ = true;
   }
 }
 
@@ -133,7 +160,6 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
     add(parent->second.buffered, {runner.failures().tests});
   runner.has_lost_test |=
       !is_started_by_test(runner.program) && holds(&RunnerSpec::has_lost_test, runner);
-  runner.possible_marks = 0;
   count_run(runner, true);
   runner.has_summary = true;
   runner.streams.clear();
@@ -151,7 +177,7 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
   if (child.status.signal != 0 && !runner.buffered.tests.empty())
     add(ended_[invocation], runner.buffered);
-  if (runner.specs.empty()) return;
+  if (!runner.is_runner()) return;
   // CTest interprets the output of its children itself, and so does a test.
   if (child.parent_name == "ctest" || is_started_by_test(child.program))
     runner.streams.erase(kRedirected);
@@ -159,9 +185,10 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
   count_run(runner);
-  const bool has_died =
-      runner.has_lost_test || (child.status.is_success() && has_ended_early(runner));
-  if ((runner.has_summary || runner.writes_tap()) && child.status.is_success() && !has_died) {
+  const bool has_died = has_ended_early(runner, child.status);
+  const bool has_passed = runner.state.has_begun && !runner.state.has_failed();
+  if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
+      !has_died) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
@@ -182,8 +209,7 @@ void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
     if (process.parent == 0 && status.signal == 0) process.buffered = {};
     if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
     count_run(process);
-    has_first_ended_early_ =
-        process.has_lost_test || (status.is_success() && has_ended_early(process));
+    has_first_ended_early_ = has_ended_early(process, status);
   }
 }
 
@@ -223,7 +249,6 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
     return read_file_(path.starts_with('/') ? path : runner.folder + '/' + path);
   };
   RunnerFacts facts{.program = runner.program,
-                    .possible_marks = runner.possible_marks,
                     .has_written_dot = runner.has_written_dot,
                     .has_written_empty_line = runner.has_written_empty_line,
                     .has_created_file = runner.has_created_file,
@@ -252,11 +277,16 @@ bool RunnerProgress::lacks_summary(const Process& runner) const {
 }
 
 bool RunnerProgress::withholds_results(const Process& runner) const {
+  const RunnerState& state = runner.state;
+  if (state.is_running) return state.is_buffering;
+  if (state.has_begun) return state.has_failed() && lacks_summary(runner);
   return lacks_summary(runner) && holds(&RunnerSpec::withholds_results, runner);
 }
 
-// REQUIRES: `runner` has exited with the code 0.
-bool RunnerProgress::has_ended_early(const Process& runner) const {
+bool RunnerProgress::has_ended_early(const Process& runner, sim::process::ExitStatus status) const {
+  if (runner.has_lost_test || runner.state.is_running) return true;
+  if (!status.is_success()) return false;
+  if (runner.state.has_begun) return runner.state.is_aborted;
   return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);
 }
 
@@ -281,6 +311,8 @@ bool RunnerProgress::Process::writes_tap() const {
 }
 
 UnsummarizedFailures RunnerProgress::Process::failures() const {
+  if (state.is_running) return {state.failed, state.has_unnamed_error};
+  if (state.has_begun && !state.has_failed()) return {};
   UnsummarizedFailures sum;
   TestReport report;
   std::vector<std::vector<std::string>> outputs;

@@ -1,11 +1,12 @@
 #pragma once
 // Finds the failures of test runners that have died or hung before their summary. It reads the
-// output of each process of a test command separately, because the combined text shows neither
-// where a runner ends nor which program has written a line.
+// events of their plugins, or else the output of each process separately, because the combined text
+// shows neither where a runner ends nor which program has written a line.
 
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,8 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/process/command.hpp"
+#include "sim/process/host.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
+#include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 
@@ -25,12 +27,16 @@ class RunnerProgress {
   /// The stream number for the bytes of Command::on_redirected_output.
   static constexpr int kRedirected = 0;
 
-  /// Returns the current folder of a process, relative to that of the FileReader.
-  using FindFolder = std::function<std::string(int process)>;
-  RunnerProgress(FindFolder find_folder, FileReader read_file)
-      : find_folder_(std::move(find_folder)), read_file_(std::move(read_file)) {}
+  /// See sim::process::Host::find_process(). Its folder is relative to that of the FileReader.
+  using FindProcess = std::function<sim::process::RunningProcess(int process)>;
+  RunnerProgress(FindProcess find_process, FileReader read_file)
+      : find_process_(std::move(find_process)), read_file_(std::move(read_file)) {}
   RunnerProgress()
-      : RunnerProgress([](int) { return "."; }, [](const std::string&) { return std::nullopt; }) {}
+      : RunnerProgress(
+            [](int) {
+              return sim::process::RunningProcess{"", "."};
+            },
+            [](const std::string&) { return std::nullopt; }) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
@@ -39,14 +45,20 @@ class RunnerProgress {
   void on_output(int stream, std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
   void on_main_exit(sim::process::ExitStatus status);
+  /// Returns false, and ignores `event`, if a test of another runner has started `process`.
+  bool on_event(RunnerEvent event, int process);
+
+  /// Returns the events about tests. Their files are absolute, or relative to the FileReader's
+  /// folder.
+  const std::vector<RunnerEvent>& test_events() const { return test_events_; }
 
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
 
-  /// These describe the runners that have ended or printed a summary; see RunnerSpec::is_dry_run.
-  bool has_dry_run() const { return dry_runs_ > 0; }
-  bool has_only_dry_runs() const { return dry_runs_ > 0 && real_runs_ == 0; }
+  /// These describe the runners that have ended or printed a summary; see RunnerState::is_dry.
+  bool has_dry_run() const { return has_dry_run_; }
+  bool has_only_dry_runs() const { return has_dry_run_ && !has_real_run_; }
 
   /// Returns the unlisted_prove_results() of the files that have loaded Test2 and have ended.
   const std::vector<ReportedTest>& prove_results() const { return prove_results_; }
@@ -63,7 +75,7 @@ class RunnerProgress {
     bool may_be_printing = false;    // The last write was a mark, or an argument of print().
   };
 
-  // Any process of the command. It is a runner if it has `specs`.
+  // Any process of the command. It is a runner if it has `specs`, or if `state` has begun.
   struct Process {
     sim::process::ExecutedProgram program;
     int parent = 0;
@@ -74,6 +86,8 @@ class RunnerProgress {
     std::set<std::string> reports;
     std::set<std::string> passed_files;  // See RunnerFacts.
     std::vector<const RunnerSpec*> specs;
+    RunnerState state;
+    std::optional<bool> is_within_test;  // Set at its first event.
     std::string folder;
     std::map<int, Stream> streams;
     // The runners that its next summary accounts for: the test files of prove, and those that its
@@ -83,11 +97,11 @@ class RunnerProgress {
     UnsummarizedFailures buffered;
     bool has_written_empty_line = false;
     bool has_written_dot = false;
-    std::uint64_t possible_marks = 0;  // The writes that may end with the mark of any outcome.
     bool has_summary = false;
     bool has_lost_test = false;
     bool has_dry_descendant = false;
 
+    bool is_runner() const { return !specs.empty() || state.has_begun; }
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
     bool writes_tap() const;
@@ -95,6 +109,8 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
+  bool is_within_test(int process) const;
+  bool is_dry_run(const Process& runner) const;
   void count_run(const Process& runner, bool is_at_summary = false);
   void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);
@@ -102,17 +118,18 @@ class RunnerProgress {
   bool holds(Question question, const Process& runner) const;
   bool lacks_summary(const Process& runner) const;
   bool withholds_results(const Process& runner) const;
-  bool has_ended_early(const Process& runner) const;
+  bool has_ended_early(const Process& runner, sim::process::ExitStatus status) const;
 
-  FindFolder find_folder_;
+  FindProcess find_process_;
   FileReader read_file_;
   std::map<int, Process> running_;        // By process id.
   std::set<std::string_view> libraries_;  // The libraries that any process has loaded.
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
+  std::vector<RunnerEvent> test_events_;
   bool has_first_ended_early_ = false;
-  std::size_t dry_runs_ = 0;
-  std::size_t real_runs_ = 0;
+  bool has_dry_run_ = false;
+  bool has_real_run_ = false;
 };
 
 }  // namespace ordeal::tools

@@ -1,7 +1,6 @@
 #include "tools/backends/servers/runner_specs.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/core/support/text.hpp"
@@ -11,9 +10,16 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-// TestMain may exit without running the tests, and a test may run its own program as a helper.
+// TestMain may exit without running the tests of one package of many, and `go test` itself turns a
+// later exit into a panic. A test may run its own program as a helper. A program in another
+// language may have such a name too.
 bool has_go_begun_run(const RunnerFacts& facts) {
-  return !facts.is_nested && facts.output.find("=== RUN ") != facts.output.npos;
+  static const LogPattern exemption("^--?(test\\.(paniconexit0|list|fuzzworker)|h$|help$)");
+  const Lines& arguments = facts.program.arguments;
+  if (facts.is_nested) return false;
+  if (facts.output.find("=== RUN ") != facts.output.npos) return true;
+  return facts.is_observed && !arguments.empty() && !has_match(arguments, exemption) &&
+         contents_of(facts, {arguments.front()}).find("test.paniconexit0") != std::string::npos;
 }
 
 // Go reports the subtests of a test at its end. Only the verbose output shows whether any has run.
@@ -69,13 +75,6 @@ std::string options_of(const sim::process::ExecutedProgram& program, const std::
 std::string contents_of(const RunnerFacts& facts, const Lines& paths) {
   return joined(paths, "",
                 [&](const std::string& path) { return facts.read_file(path).value_or("") + '\n'; });
-}
-
-std::uint64_t RunnerSpec::count_tests(const Lines& lines) const {
-  std::uint64_t sum = 0;
-  for (const std::string& line : lines)
-    sum += std::strtoull(count.match(line).value_or("0").c_str(), nullptr, 10);
-  return sum;
 }
 
 const std::vector<const RunnerSpec*>& runner_specs() {

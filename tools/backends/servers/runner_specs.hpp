@@ -1,7 +1,6 @@
 #pragma once
 // Describes the test runners whose progress RunnerProgress follows.
 
-#include <cstdint>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,9 +15,8 @@ namespace ordeal::tools {
 /// The observations of a runner.
 struct RunnerFacts {
   const sim::process::ExecutedProgram& program;
-  std::string output = {};           ///< Of all of its streams, since its last summary.
-  std::uint64_t possible_marks = 0;  ///< The writes of `output` that may end with a mark.
-  bool has_written_dot = false;      ///< One write was the mark of a passed or skipped test.
+  std::string output = {};       ///< Of all of its streams, since its last summary.
+  bool has_written_dot = false;  ///< One write was the mark of a passed or skipped test.
   bool has_written_empty_line = false;
   bool has_created_file = false;
   bool has_concurrent_children = false;
@@ -40,11 +38,9 @@ std::string options_of(const sim::process::ExecutedProgram& program, const std::
 /// Returns the contents of those `paths` that can be read, each followed by a line break.
 std::string contents_of(const RunnerFacts& facts, const std::vector<std::string>& paths);
 
-/// A runner is identified by its files, because a script may call it as a library.
+/// A runner is identified by its files, because a script may call it as a library. Once its plugin
+/// has reported the beginning of a run, the events take the place of the functions below.
 struct RunnerSpec {
-  /// Returns the sum of the numbers that `count` finds in `lines`.
-  std::uint64_t count_tests(const std::vector<std::string>& lines) const;
-
   std::string_view command = {};                 ///< The name of its script or module, if any.
   std::vector<std::string_view> libraries = {};  ///< Parts of paths. It loads one of these files.
   std::vector<std::string_view> mode_libraries = {};  ///< Those that its functions ask for.
@@ -52,8 +48,6 @@ struct RunnerSpec {
   /// the output of tests. Writes and lines are not empty, so the default matches none.
   LogPattern mark{"^$"};
   LogPattern summary{"^$"};  ///< Matches a line.
-  LogPattern count{"^$"};    ///< Matches a line. The first group is the number of tests that ran.
-  bool reports_filter = false;  ///< Its output shows if an option has excluded some tests.
   /// Returns true if it has begun to run tests, in a format that ends with a summary. May be null.
   bool (*has_begun_run)(const RunnerFacts&) = nullptr;
   /// Called at its summary. Returns true if a test has ended the run before it. May be null.

@@ -10,6 +10,7 @@
 #include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/ruby_runners.hpp"
+#include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -272,7 +273,11 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   is_incomplete |= unsummarized.has_died;
   may_withhold_failure |= unsummarized.may_withhold_failure;
   for (const ReportedTest& test : unsummarized.tests) {
-    if (has_test(failed, test)) continue;
+    const auto is_same = [&](const ReportedTest& each) {
+      return each.name == test.name ? each.suite == test.suite || test.suite.empty()
+                                    : is_printed_as(test, each);
+    };
+    if (std::ranges::any_of(failed, is_same)) continue;
     failed.push_back(test);
     is_incomplete = true;
     has_run_nothing = false;
@@ -298,7 +303,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_mocha_json(output.lines, report);
   read_jest(output.lines, report);
-  read_minitest(text, files.declares, report);
+  read_minitest(text, files.has_run, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);

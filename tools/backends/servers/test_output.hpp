@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -36,11 +37,13 @@ struct TestOutput {
   bool explains_exit(int code) const;
   /// Returns true if the test with the key `wanted` (see key_of_test()) has passed, or a test that
   /// depends on the fixture with that key. If the runner does not list its tests, none may have
-  /// been skipped, none have failed unless `runs_all` is set, and `find` must show that it was
-  /// selected.
+  /// been skipped or have failed, and `find` must show that it was selected.
   bool has_passed(
-      const protocols::ViolationKey& wanted, bool runs_all = false,
+      const protocols::ViolationKey& wanted,
       const TestFinder& find = [](const TestScope&, TestEvidence) { return true; }) const;
+  /// Returns true if unittest warns that the test `name` has returned a value. It passes a
+  /// coroutine or a generator without running its body.
+  bool has_ignored_body(const std::string& name) const;
   /// Returns the number of tests with the key `wanted` that have passed or failed, or that a
   /// failure has kept from running. The numbers in a name that is not declared are ignored. Returns
   /// 0 for the key of a fixture or a file.
@@ -73,7 +76,7 @@ struct TestFiles {
   std::set<std::string> reports =
       {};  ///< The files that it wrote and that satisfy is_report_name().
   FileReader read = {};
-  TestPredicate declares = {};     ///< See TestSources::declares().
+  TestPredicate has_run = {};      ///< True if an event of a runner names the test.
   SourceReader read_sources = {};  ///< See TestSources::read_all().
 };
 
@@ -81,6 +84,13 @@ struct TestFiles {
 protocols::ViolationKey key_of_test(const ReportedTest& test);
 /// Returns the suite in such a key, or an empty string.
 std::string suite_of(const protocols::ViolationKey& key);
+/// Removes kTeardownSuffix from `name`.
+std::string without_teardown(const std::string& name);
+/// A fixture, a hook or a file is listed only if it fails. Returns the tests that depend on the one
+/// that `failure` names, or nullopt if it names a test.
+std::optional<TestScope> dependent_tests(const TestScope& failure);
+/// Returns true if `scope` selects `test`.
+bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestFinder& find);
 
 /// REQUIRES: not called from a fiber, whose stack is too small for the XML parser.
 TestOutput read_test_output(std::string_view text, const TestFiles& files = {});

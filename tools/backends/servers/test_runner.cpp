@@ -336,7 +336,7 @@ void TestRunner::execute(Execution& execution) {
   };
   follow_steps(execution, command);
   follow_progress(execution, command);
-  follow_files(execution, command);
+  follow_sources(execution, command);
   follow_passed_runners(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);

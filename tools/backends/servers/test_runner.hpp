@@ -48,8 +48,6 @@ class TestRunner final : public DeploymentPhase {
   using Kind = TestCommand::Kind;
   enum class Stage : std::uint8_t { starting, first, faults, healed, last };
 
-  enum class ListWriters : std::uint8_t { none, guarded_command, others };
-
   struct Test : TestCommand {
     std::size_t property = 0;
     std::size_t number = 0;
@@ -74,7 +72,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
-    UsedFiles files = {};
+    std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
@@ -115,7 +113,7 @@ class TestRunner final : public DeploymentPhase {
   void execute(Execution& execution);
   void end(Execution& execution);
   void follow_progress(Execution& execution, sim::process::Command& command);
-  void follow_files(Execution& execution, sim::process::Command& command);
+  void follow_sources(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
   void follow_passed_runners(Execution& execution, sim::process::Command& command);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
@@ -123,6 +121,7 @@ class TestRunner final : public DeploymentPhase {
   TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
+  void drop_quoted_progress(const Execution& execution, TestOutput& output) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
   TestOutput read_output_before_outage(const Execution& execution) const;
   std::vector<ReportedTest> unexplained_failures(const Execution& execution,
@@ -156,9 +155,9 @@ class TestRunner final : public DeploymentPhase {
   std::optional<sim::Time> idle_since_;  // When the last command under faults had ended.
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
-  bool has_guarded_test_passed_ = false;          // In the latest execution of its command.
-  std::size_t namesakes_ = 1;                     // Likewise; see RegressionGuard::tests.
-  ListWriters pytest_lists_ = ListWriters::none;  // See UsedFiles::pytest_lists.
+  bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
+  std::size_t namesakes_ = 1;             // Likewise; see RegressionGuard::tests.
+  bool has_left_test_file_ = false;       // Likewise; see RegressionGuard::test_file.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

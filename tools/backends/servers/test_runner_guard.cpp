@@ -4,6 +4,7 @@
 #include <functional>
 #include <iterator>
 
+#include "tools/backends/servers/observed_tests.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
@@ -14,13 +15,10 @@ using sim::process::ExitStatus;
 
 namespace {
 
-// Returns true for a direct call of unittest that is known to go on after a failure.
-bool runs_all_tests(const Arguments& line) {
-  const auto runner = std::ranges::find(line, "unittest");
-  return runner != line.end() && std::none_of(runner, line.end(), [](const std::string& argument) {
-           return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
-                  argument != "-b";
-         });
+// Returns `path` relative to the project, if it is inside.
+std::string project_path(const std::string& path) {
+  const std::string project = kProjectFolder + std::string("/");
+  return path.starts_with(project) ? path.substr(project.size()) : path;
 }
 
 }  // namespace
@@ -50,31 +48,49 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   }
   if (key.subject.ends_with(".t"))
     std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
-  UsedFiles files = execution.files;
-  files.are_lists_shared = pytest_lists_ == ListWriters::others;
-  const TestSources sources(files, output.lines, file_reader(*execution.test));
+  const FileReader read_file = file_reader(*execution.test);
+  const TestSources sources(execution.sources, output.lines, read_file);
+  const TestScope own{key.subject, suite_of(key)};
   const auto find = [&](const TestScope& scope, TestEvidence evidence) {
     return evidence == TestEvidence::declared ? sources.declares(scope)
                                               : sources.has_selected(scope);
   };
+  const ObservedTests observed(execution.progress.test_events(), key, find);
+  const bool is_in_text = output.has_passed(key, find) && (has_passed || !output.cases.empty()) &&
+                          !execution.progress.has_dry_run();
   has_guarded_test_passed_ =
-      output.has_passed(key, runs_all_tests(execution.test->arguments), find) &&
-      (has_passed || !output.cases.empty()) && !execution.progress.has_dry_run() &&
-      !sources.expects_failure({key.subject, suite_of(key)});
-  if (!output.has_failed(key) && control_.failures().guarded_tests == 1) return;
-  namesakes_ =
-      output.count_namesakes(key, find, std::bind_front(&TestSources::count_namesakes, &sources));
-  if (output.has_failed(key)) control_.report_guarded_tests(namesakes_);
+      observed.has_passed(output).value_or(is_in_text) && !sources.expects_failure(own);
+  namesakes_ = observed.count_namesakes();
+  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_tests > 1)) {
+    namesakes_ =
+        output.count_namesakes(key, find, std::bind_front(&TestSources::count_namesakes, &sources));
+  }
+  const auto files_of = [&](ReportedTest::Result result) {
+    std::vector<std::string> files = observed.files_of(result);
+    std::ranges::transform(files, files.begin(), project_path);
+    return files;
+  };
+  const std::string& file = control_.failures().guarded_test_file;
+  has_left_test_file_ = !file.empty() && read_file(file) &&
+                        std::ranges::count(files_of(ReportedTest::Result::passed), file) == 0;
+  if (!output.has_failed(key)) return;
+  const std::vector<std::string> files = files_of(ReportedTest::Result::failed);
+  control_.report_guarded_tests(namesakes_, files.empty() ? "" : files.front());
 }
 
 // Returns why the latest execution does not show that the guarded test has passed.
 std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
   const FailureKey guarded = control_.failures().guarded.literal_key();
   const std::uint64_t needed = control_.failures().guarded_tests;
-  if (has_guarded_test_passed_ && (needed == 1 || namesakes_ >= needed)) return std::nullopt;
+  const bool has_namesakes = needed == 1 || namesakes_ >= needed;
+  if (has_guarded_test_passed_ && has_namesakes && !has_left_test_file_) return std::nullopt;
   if (guarded.subject.empty())
     return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
   const std::string test = "the test \"" + guarded.subject + '"';
+  if (has_guarded_test_passed_ && has_namesakes) {
+    return test + " has not passed in " + control_.failures().guarded_test_file +
+           ", but only a test with its name. If it has moved, update guards.test_file";
+  }
   if (has_guarded_test_passed_) {
     return test + " was one of " + std::to_string(needed) +
            " whose names differ at most in numbers, and there are now " +

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/runner_plugins.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
 
@@ -17,8 +18,8 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
   };
 }
 
-std::string folder_of(sim::process::Host& host, int process) {
-  return host.find_process(process).value_or(sim::process::RunningProcess{}).folder;
+sim::process::RunningProcess running_process(sim::process::Host& host, int process) {
+  return host.find_process(process).value_or(sim::process::RunningProcess{});
 }
 
 }  // namespace
@@ -38,13 +39,24 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  if (host != nullptr)
-    execution.progress = {std::bind_front(&folder_of, std::ref(*host)),
+  if (host != nullptr) {
+    execution.progress = {std::bind_front(&running_process, std::ref(*host)),
                           file_reader(*execution.test)};
-  const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
+    command.extra_environment = std::bind_front(&load_runner_plugin, std::ref(*host));
+  }
+  const auto note_outage = [this, &execution] {
     if (!execution.progress_before_outage && follows_server_failure(execution))
       execution.progress_before_outage = execution.progress.failures();
-    execution.progress.on_output(stream, bytes, process);
+  };
+  const auto add_output = [note_outage, &execution](int stream, std::string_view bytes, int id) {
+    note_outage();
+    execution.progress.on_output(stream, bytes, id);
+  };
+  command.on_channel_write = [note_outage, &execution](std::string_view bytes, int process) {
+    note_outage();
+    const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
+    if (event && execution.progress.on_event(*event, process))
+      execution.passed_runners.on_event(*event, process);
   };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
     add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
@@ -60,25 +72,12 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
 }
 
-// Sets `execution.files`. Unless the command is guarded, only Minitest and Go need sources.
-void TestRunner::follow_files(Execution& execution, sim::process::Command& command) {
-  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  if (host == nullptr) return;
+// Sets `execution.sources`. Unless the command is guarded, only Go needs them.
+void TestRunner::follow_sources(Execution& execution, sim::process::Command& command) {
   const bool has_guard = is_guarded(*execution.test);
-  UsedFiles* files = &execution.files;
-  prepend(command.on_file_read, [this, has_guard, files](const std::string& path, int id) {
-    if (has_guard || path.ends_with(".rb") || path.ends_with("_test.go"))
-      files->on_file_read(path, id);
-    // A node starts without a list, so its set-up has written this one.
-    if (pytest_lists_ == ListWriters::none && is_pytest_list(path))
-      pytest_lists_ = ListWriters::others;
-  });
-  prepend(command.on_file_created, [this, has_guard, files, host](const std::string& path, int id) {
-    if (!is_pytest_list(path)) return;
-    if (pytest_lists_ != ListWriters::others)
-      pytest_lists_ = has_guard ? ListWriters::guarded_command : ListWriters::others;
-    files->pytest_lists[path] = folder_of(*host, id);
-    ++files->pytest_sessions;
+  prepend(command.on_file_read, [has_guard, &execution](const std::string& path, int) {
+    if (path.ends_with("_test.go") || (has_guard && is_javascript_source(path)))
+      execution.sources.insert(path);
   });
 }
 

@@ -72,11 +72,14 @@ FileReader TestRunner::file_reader(const Test& test) {
 
 TestOutput TestRunner::read_output(const Execution& execution, std::string_view text,
                                    const std::set<std::string>& reports) const {
-  const UsedFiles used{execution.files.sources};
   const std::vector<std::string> no_lines;
-  const TestSources sources(used, no_lines, file_reader(*execution.test));
-  const TestFiles files{reports, file_reader(*execution.test),
-                        std::bind_front(&TestSources::declares, &sources),
+  const TestSources sources(execution.sources, no_lines, file_reader(*execution.test));
+  const auto has_run = [&](const TestScope& test) {
+    return std::ranges::any_of(execution.progress.test_events(), [&](const RunnerEvent& each) {
+      return each.test.name == test.name;
+    });
+  };
+  const TestFiles files{reports, file_reader(*execution.test), has_run,
                         std::bind_front(&TestSources::read_all, &sources)};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
@@ -213,11 +216,29 @@ void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& ou
   output.is_incomplete = false;
 }
 
+// Handles a runner that has hung or died. Drops the failures that only its text shows.
+void TestRunner::drop_quoted_progress(const Execution& execution, TestOutput& output) const {
+  const auto [text, reports] = execution.passed_runners.other_output();
+  const TestOutput other = read_output(execution, text, reports);
+  output.has_unnamed_failure = other.has_unnamed_failure;
+  std::erase_if(output.failed, [&](const ReportedTest& printed) {
+    const auto is_its_event = [&](const RunnerEvent& each) {
+      return each.test.result == ReportedTest::Result::failed && is_printed_as(each.test, printed);
+    };
+    return !has_test(other.failed, printed) &&
+           std::ranges::none_of(execution.progress.test_events(), is_its_event);
+  });
+}
+
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   TestOutput output = read_output(execution, execution.output, execution.reports);
-  if (status && status->is_success()) drop_quoted_failures(execution, output);
+  if (execution.passed_runners.has_unended_run()) {
+    drop_quoted_progress(execution, output);
+  } else if (status && status->is_success()) {
+    drop_quoted_failures(execution, output);
+  }
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
   output.has_run_nothing |= execution.progress.has_only_dry_runs() && output.failed.empty();

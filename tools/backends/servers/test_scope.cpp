@@ -10,7 +10,7 @@ namespace {
 
 // Removes `title` from the front of `name`, with the separator that a runner puts before it.
 bool remove_title(std::string_view& name, const std::string& title) {
-  for (const std::string separator : {"", " ", ".", "#", "::", " > ", " › "}) {
+  for (const std::string separator : {"", " ", " > ", " › "}) {
     if (!name.starts_with(separator + title)) continue;
     name.remove_prefix(separator.size() + title.size());
     return true;
@@ -18,15 +18,11 @@ bool remove_title(std::string_view& name, const std::string& title) {
   return false;
 }
 
-// Returns the names that a runner may give to a file: a relative path, a module's name, or none.
+// Returns the names that a runner may give to a file: a relative path, or none.
 std::vector<std::string> names_of_file(const std::string& path) {
-  std::vector<std::string> names = {"", "__main__"};
-  for (std::size_t slash = 0; (slash = path.find('/', slash)) != path.npos;) {
+  std::vector<std::string> names = {""};
+  for (std::size_t slash = 0; (slash = path.find('/', slash)) != path.npos;)
     names.push_back(path.substr(++slash));
-    if (!path.ends_with(".py")) continue;
-    names.push_back(path.substr(slash, path.rfind('.') - slash));
-    std::ranges::replace(names.back(), '/', '.');
-  }
   return names;
 }
 
@@ -36,8 +32,7 @@ bool TestPath::is_in(const TestScope& scope) const {
   static const LogPattern after_project("^\\|[^|]*\\| (.*)");  // of Vitest
   const std::string own = after_project.match(scope.name).value_or(scope.name);
   const std::string suite = scope.suite == kRootSuite ? "" : scope.suite;
-  const std::string wanted =
-      scope.is_nested ? suite : (suite.empty() ? "" : suite + ' ') + without_spec_ordinal(own);
+  const std::string wanted = scope.is_nested ? suite : (suite.empty() ? "" : suite + ' ') + own;
   if (scope.suite.empty() && scope.name == title) return true;
   if (scope.is_nested && !scope.name.empty() && scope.name != title) return false;
   return std::ranges::any_of(names_of_file(file), [&](const std::string& name) {
@@ -48,12 +43,6 @@ bool TestPath::is_in(const TestScope& scope) const {
     }
     return (scope.is_nested || remove_title(rest, title)) && rest.empty();
   });
-}
-
-bool TestPath::is_namesake_in(const TestScope& scope) const {
-  TestPath plain{unnumbered_name(file), {}, unnumbered_name(title)};
-  for (const std::string& suite : suites) plain.suites.push_back(unnumbered_name(suite));
-  return plain.is_in({unnumbered_name(scope.name), unnumbered_name(scope.suite), scope.is_nested});
 }
 
 std::string without_spec_ordinal(const std::string& name) {

@@ -19,13 +19,11 @@ struct TestScope {
 
 using TestPredicate = std::function<bool(const TestScope&)>;
 
-/// A test as its source file declares it, or as an outline lists it.
+/// A test as its source file declares it.
 struct TestPath {
   bool is_in(const TestScope& scope) const;
-  /// Like is_in(), but compares each unnumbered_name().
-  bool is_namesake_in(const TestScope& scope) const;
 
-  std::string file;                 ///< An absolute path, or empty if it is unknown.
+  std::string file;                 ///< An absolute path.
   std::vector<std::string> suites;  ///< The outermost is first.
   std::string title;
 };

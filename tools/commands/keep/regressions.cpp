@@ -27,6 +27,7 @@ std::string run_alone(Scenario scenario) {
   scenario.guards->site.clear();
   scenario.guards->rules = 0;
   scenario.guards->tests = 1;
+  scenario.guards->test_file.clear();
   scenario.guards->others.clear();
   scenario.guards->reached.clear();
   scenario.guards->runs = 1;

@@ -206,6 +206,7 @@ struct ClusterResult {
   std::set<std::string> log_patterns;  ///< of the servers' lines; see log_pattern_of()
   std::uint64_t system_calls = 0;      ///< of traced programs
   std::uint64_t guarded_tests = 0;     ///< RegressionGuard::tests, if the guarded test has failed
+  std::string guarded_test_file;       ///< RegressionGuard::test_file, likewise
 };
 
 /// The results of the protocol's own protocols::Properties.

@@ -122,6 +122,8 @@ KeySet guard_keys(Scenario& scenario) {
           key("tests", as::count(guards.tests, 1, 1'000'000'000),
               "the number of tests that must have the guarded test's name, if numbers are ignored")
               .printed_if(guards.tests != 1),
+          key("test_file", as::quoted(as::text(guards.test_file)),
+              "the file in which the guarded test must pass, while that file exists"),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),

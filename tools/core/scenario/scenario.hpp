@@ -83,6 +83,8 @@ struct RegressionGuard {
   /// The number of tests that had the name of the guarded one then, if numbers are ignored. Another
   /// of them would stand in for it if it were removed.
   std::uint64_t tests = 1;
+  /// The file of the guarded test, relative to the project if it is inside. Empty if it is unknown.
+  std::string test_file;
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;

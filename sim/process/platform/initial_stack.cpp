@@ -1,0 +1,58 @@
+#include "sim/process/platform/initial_stack.hpp"
+
+#include <elf.h>
+
+#include <algorithm>
+
+namespace ordeal::sim::process {
+namespace {
+
+Address find_environment(Tracee& tracee) {
+  const Address stack = tracee.registers().rsp;
+  return stack + sizeof(Address) * (tracee.get<std::uint64_t>(stack) + 2);
+}
+
+std::vector<Address> read_words(const Tracee& tracee, Address begin, Address end) {
+  std::vector<Address> words((end - begin) / sizeof(Address));
+  if (!words.empty()) tracee.read(begin, words.data(), end - begin);
+  return words;
+}
+
+}  // namespace
+
+Address find_auxiliary_vector(Tracee& tracee) {
+  Address at = find_environment(tracee);
+  while (tracee.get<Address>(at) != 0) at += sizeof(Address);
+  return at + sizeof(Address);
+}
+
+// The new strings take the place of the end of the old vectors.
+void set_initial_variables(Tracee& tracee, const std::vector<std::string>& variables) {
+  if (variables.empty()) return;
+  const Address environment = find_environment(tracee);
+  const Address last_null = find_auxiliary_vector(tracee) - sizeof(Address);
+  Address end = last_null + sizeof(Address);
+  while (tracee.get<Elf64_auxv_t>(end).a_type != AT_NULL) end += sizeof(Elf64_auxv_t);
+  end += sizeof(Elf64_auxv_t);
+
+  std::vector<Address> words = read_words(tracee, tracee.registers().rsp, environment);
+  for (const Address old : read_words(tracee, environment, last_null)) {
+    const std::string text = tracee.read_string(old);
+    const auto replaces = [&](const std::string& variable) {
+      return text.starts_with(variable.substr(0, variable.find('=') + 1));
+    };
+    if (std::ranges::none_of(variables, replaces)) words.push_back(old);
+  }
+  const std::vector<Address> rest = read_words(tracee, last_null, end);
+  for (const std::string& variable : variables) {
+    words.push_back(end -= variable.size() + 1);
+    tracee.write(end, {variable.c_str(), variable.size() + 1});
+  }
+  words.insert(words.end(), rest.begin(), rest.end());
+  const std::size_t size = words.size() * sizeof(Address);
+  tracee.registers().rsp = (end - size) & ~Address{15};
+  tracee.write(tracee.registers().rsp, {reinterpret_cast<const char*>(words.data()), size});
+  tracee.store_registers();
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,20 @@
+#pragma once
+// Edits the stack of a program that has just been executed. It holds the number of arguments, the
+// pointers to the arguments and to the environment, each with a final null, and the auxiliary
+// vector. Source: System V ABI for x86-64, "Process Initialization".
+
+#include <string>
+#include <vector>
+
+#include "sim/process/platform/tracee.hpp"
+
+namespace ordeal::sim::process {
+
+/// Returns the address of the auxiliary vector.
+Address find_auxiliary_vector(Tracee& tracee);
+
+/// Adds `variables`, each "NAME=value", to the environment, and removes others with their names.
+/// Moves the stack pointer down to make room.
+void set_initial_variables(Tracee& tracee, const std::vector<std::string>& variables);
+
+}  // namespace ordeal::sim::process

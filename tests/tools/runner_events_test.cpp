@@ -1,0 +1,141 @@
+// Tests the conclusions from the events of the runners' plugins.
+// tests/runners tests the plugins with the real runners.
+#include "tools/backends/servers/runner_events.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+#include "tools/backends/servers/observed_tests.hpp"
+#include "tools/backends/servers/passed_runners.hpp"
+#include "tools/backends/servers/runner_progress.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Commas separate the events of `text`, and bars their fields.
+std::vector<RunnerEvent> events_of(std::string text) {
+  std::ranges::replace(text, '|', '\0');
+  std::vector<RunnerEvent> events;
+  for (const std::string& each : split_at(text, ',')) events.push_back(*RunnerEvent::parse(each));
+  return events;
+}
+
+// The parent of each process has the next lower id.
+RunnerProgress progress_after(const std::string& events) {
+  RunnerProgress progress(
+      [](int id) {
+        return sim::process::RunningProcess{"", "ui", {}, id - 1};
+      },
+      [](const std::string&) { return std::nullopt; });
+  progress.on_file_read("/l/unittest/__init__.py", 2);
+  for (const RunnerEvent& event : events_of(events)) progress.on_event(event, 2);
+  return progress;
+}
+
+bool declares_nothing(const TestScope&, TestEvidence) { return false; }
+
+TEST_CASE("a write of another kind is not an event") {
+  CHECK_FALSE(RunnerEvent::parse(""));
+  CHECK_FALSE(RunnerEvent::parse("beginning"));
+}
+
+TEST_CASE("a runner has died if it exits within a run, or succeeds after it has aborted one") {
+  const auto has_died = [](const std::string& events, int code) {
+    RunnerProgress progress = progress_after(events);
+    progress.on_child_exit({.id = 2, .status = {code}});
+    return progress.failures().has_died;
+  };
+  CHECK(has_died("begin,passed|a", 0));
+  CHECK(has_died("begin,failed|a", 1));
+  CHECK(has_died("begin,abort,end", 0));
+  CHECK_FALSE(has_died("begin,failed|a,abort,end", 1));
+  CHECK_FALSE(has_died("begin,passed|a,end", 0));
+}
+
+TEST_CASE("the events of a run that hangs name its failures, whatever its output") {
+  RunnerProgress progress = progress_after("begin,passed|a,failed|b,error|b");
+  progress.on_output(2, "F", 2);
+  CHECK(spec_names(progress.failures().tests) == std::vector<std::string>{"b"});
+  CHECK_FALSE(progress.failures().has_unnamed);
+  CHECK_FALSE(progress.failures().may_withhold_failure);
+  CHECK(progress_after("begin,error").failures().has_unnamed);
+  CHECK(progress_after("begin,buffer").failures().may_withhold_failure);
+  CHECK(progress_after("begin,failed|a,end").failures().may_withhold_failure);
+}
+
+TEST_CASE("the events of a runner that a test has started are ignored") {
+  RunnerProgress progress = progress_after("begin,passed|a||./a.rb");
+  CHECK_FALSE(progress.on_event(events_of("passed|b").front(), 4));
+  REQUIRE(progress.test_events().size() == 1);
+  CHECK(progress.test_events().front().file == "ui/a.rb");
+  CHECK(progress_after("begin,end").on_event(events_of("passed|b").front(), 4));
+}
+
+TEST_CASE("a dry run counts only if no real run accompanies it") {
+  RunnerProgress progress = progress_after("begin,dry,end");
+  progress.on_child_exit({.id = 2, .status = {}});
+  CHECK(progress.has_only_dry_runs());
+  for (const RunnerEvent& event : events_of("begin,passed|a,end")) progress.on_event(event, 3);
+  progress.on_child_exit({.id = 3, .status = {}});
+  CHECK_FALSE(progress.has_only_dry_runs());
+}
+
+TEST_CASE("the output of a script is set aside during a run without failures") {
+  const auto other_text = [](const std::string& events) {
+    PassedRunners runners;
+    for (const RunnerEvent& event : events_of(events)) {
+      runners.on_event(event, 2);
+      runners.on_output(event.kind == RunnerEvent::Kind::end ? "after" : "during", 2);
+    }
+    return runners.other_output().text;
+  };
+  CHECK(other_text("begin,end") == "after");
+  CHECK(other_text("begin,failed|a").empty());
+  CHECK(other_text("begin,failed|a,end").find("during") != std::string::npos);
+  CHECK(other_text("begin,abort,end").find("during") != std::string::npos);
+}
+
+TEST_CASE("an event has the names that the formats of its runner print") {
+  CHECK(is_printed_as({"keeps", "A B"}, {"A B keeps"}));
+  CHECK(is_printed_as({"keeps", kRootSuite}, {"keeps"}));
+  CHECK(is_printed_as({"A › keeps"}, {"A keeps", "A keeps"}));
+  CHECK(is_printed_as({"A#test_0002_a"}, {"A#test_0001_a"}));
+  CHECK(is_printed_as({"t/a.py::A::test_a"}, {"A::test_a"}));
+  CHECK(is_printed_as({"a.yaml::row 1"}, {"a.yaml::row"}));
+  CHECK_FALSE(is_printed_as({"keeps", "A"}, {"keeps", "B"}));
+  CHECK_FALSE(is_printed_as({"A › keeps"}, {"keeps"}));
+  CHECK_FALSE(is_printed_as({"t/a.py::test_a"}, {"a.py::test_a"}));
+  CHECK_FALSE(is_printed_as({"A::B works twice"}, {"A::B works"}));
+}
+
+TEST_CASE("a guarded test has passed if all events with its key say so") {
+  const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
+    return ObservedTests(events_of(text), key, declares_nothing).has_passed({});
+  };
+  CHECK(has_passed("passed|a|A,skipped|b|A,failed|c|A", {"a", "in A"}) == true);
+  CHECK(has_passed("passed|a|A,skipped|a|A", {"a", "in A"}) == false);
+  CHECK(has_passed("passed|a|A,error|a|A", {"a", "in A"}) == false);
+  CHECK(has_passed("unrun|a|A", {"a", "in A"}) == false);
+  CHECK(has_passed("passed|a|B", {"a", "in A"}) == std::nullopt);
+
+  CHECK(has_passed("passed|a|m.A,skipped|b|m.A", {"setUpModule", "in m"}) == true);
+  CHECK(has_passed("skipped|a|m.A", {"setUpClass", "in m.A"}) == false);
+  CHECK(has_passed("passed|a.py::b", {"a.py::b (teardown)"}) == true);
+  const protocols::ViolationKey hook{"\"before each\" hook for \"a\"", "in S"};
+  CHECK(has_passed("passed|a|S T|||S", hook) == true);
+  CHECK(has_passed("passed|a|S T", hook) == std::nullopt);
+}
+
+TEST_CASE("the namesakes of a guarded test are the tests with its name and its rows") {
+  const auto count = [](const std::string& text, const std::string& name) {
+    return ObservedTests(events_of(text), {name}, declares_nothing).count_namesakes();
+  };
+  CHECK(count("passed|t[0]|||a:1,failed|t[1]|||a:1,error|t[1],unrun|t[2]|||a:1", "t[1]") == 3);
+  CHECK(count("passed|t1|||a:1,passed|t2|||a:2", "t1") == 1);
+  CHECK(count("passed|t|||a:1,passed|t|||b:1,skipped|t|||c:1", "t") == 2);
+}
+
+}  // namespace
+}  // namespace ordeal::tools

@@ -1,0 +1,166 @@
+# Reports the tests of RSpec and Minitest to Ordeal; see runner_events.hpp for the events.
+
+own_options = ENV["RUBYOPT"].to_s.sub(/\A-r#{Regexp.escape(__FILE__)} ?/, "")
+ENV["RUBYOPT"] = own_options.empty? ? nil : own_options
+
+module OrdealPlugin
+  # Tests replace these methods.
+  OPEN = File.method(:open)
+  PID = Process.method(:pid)
+  NAME = Module.instance_method(:name)
+
+  @reporter = nil
+  @process = nil
+
+  class << self
+    # The runs that tests make themselves are not reported.
+    def begin_run(reporter)
+      return false if @reporter
+      @reporter = reporter
+      @process = PID.call
+      send_event(reporter, "begin")
+      true
+    end
+
+    def end_run(reporter)
+      send_event(reporter, "end")
+      @reporter = nil if @reporter.equal?(reporter)
+    end
+
+    # The block returns the name, the file and the origin of a test.
+    def send_event(reporter, kind)
+      return unless @reporter.equal?(reporter) && @process == PID.call
+      name, path, origin = (yield if block_given?)
+      text = [kind, name, "", path, origin].map { |field| field.to_s.b.delete("\0") }.join("\0")
+      OPEN.call("/dev/.channel", 1) { |channel| channel.syswrite(text) }
+    rescue SystemCallError
+      nil # A run without the event `end` is incomplete.
+    end
+
+    # Minitest runs nothing if no file requires minitest/autorun.
+    def report_unrun_minitest
+      return if @process || !defined?(Minitest::Test)
+      types = Minitest::Runnable.runnables
+      return if types.none? { |type| type.public_instance_methods.grep(/^test_/).any? }
+      begin_run(self)
+      send_event(self, "dry")
+      end_run(self)
+    end
+
+    def patch(type)
+      case NAME.bind(type).call
+      when "RSpec::Core::Reporter" then type.prepend(RSpecReporter)
+      when "Minitest::CompositeReporter" then type.prepend(MinitestReporter)
+      end
+    end
+  end
+
+  module RSpecReporter
+    def start(*)
+      @ordeal_earlier_error = $!
+      @ordeal_is_dry = @configuration.respond_to?(:dry_run?) && @configuration.dry_run?
+      OrdealPlugin.send_event(self, "dry") if OrdealPlugin.begin_run(self) && @ordeal_is_dry
+      super
+    end
+
+    def example_passed(example)
+      ordeal_send("passed", example) unless @ordeal_is_dry
+      super
+    end
+
+    def example_failed(example)
+      ordeal_send("failed", example)
+      super
+    end
+
+    def example_pending(example)
+      ordeal_send("skipped", example) unless @ordeal_is_dry
+      super
+    end
+
+    def notify_non_example_exception(*)
+      OrdealPlugin.send_event(self, "error")
+      super
+    end
+
+    # RSpec also calls this while an exception such as SystemExit ends the process.
+    def finish
+      return super unless $!.equal?(@ordeal_earlier_error)
+      if RSpec.world.wants_to_quit
+        OrdealPlugin.send_event(self, "abort")
+        unrun = RSpec.world.filtered_examples.values.flatten - examples
+        unrun.each { |example| ordeal_send("unrun", example) unless example.skip }
+      end
+      super.tap { OrdealPlugin.end_run(self) }
+    end
+
+    private
+
+    def ordeal_send(kind, example)
+      OrdealPlugin.send_event(self, kind) do
+        metadata = example.metadata
+        [example.full_description, metadata[:rerun_file_path], metadata[:location]]
+      end
+    end
+  end
+
+  module MinitestReporter
+    def start
+      OrdealPlugin.begin_run(self)
+      @ordeal_names = []
+      @ordeal_begun = 0
+      super
+    end
+
+    def prerecord(*)
+      @ordeal_begun += 1 if defined?(@ordeal_begun)
+      super
+    end
+
+    def record(result)
+      suite = result.respond_to?(:klass) ? result.klass : result.class.name
+      kind = result.skipped? ? "skipped" : result.passed? ? "passed" : "failed"
+      location = result.source_location if result.respond_to?(:source_location)
+      ordeal_send(kind, "#{suite}##{result.name}", location)
+      super
+    rescue Interrupt # This is how a reporter stops the run at a failure.
+      OrdealPlugin.send_event(self, "abort")
+      ordeal_send_unrun(suite)
+      raise
+    end
+
+    # Minitest also calls this after a test has raised Interrupt.
+    def report
+      OrdealPlugin.send_event(self, "abort") if defined?(@ordeal_begun) && @ordeal_begun > @ordeal_names.size
+      super
+    ensure
+      OrdealPlugin.end_run(self)
+    end
+
+    private
+
+    def ordeal_send(kind, name, location)
+      OrdealPlugin.send_event(self, kind) do
+        @ordeal_names << name
+        [name, location && location.first, location && location.join(":")]
+      end
+    end
+
+    def ordeal_send_unrun(suite)
+      Minitest::Runnable.runnables.select { |type| type.name == suite }.each do |type|
+        type.methods_matching(/^test_/).each do |method|
+          name = "#{suite}##{method}"
+          location = type.instance_method(method).source_location
+          ordeal_send("unrun", name, location) unless @ordeal_names.to_a.include?(name)
+        end
+      end
+    end
+  end
+
+  # The options -r of the command line are loaded before this file.
+  patch(RSpec::Core::Reporter) if defined?(RSpec::Core::Reporter)
+  patch(Minitest::CompositeReporter) if defined?(Minitest::CompositeReporter)
+  TracePoint.new(:class) { |point| patch(point.self) }.enable
+  first_process = PID.call
+  at_exit { report_unrun_minitest if $!.nil? && PID.call == first_process }
+end

@@ -1,0 +1,238 @@
+"""Reports the tests of pytest and unittest to Ordeal; see runner_events.hpp for the events.
+
+Any version of Python may load this file. It imports only built-in modules, and keeps the functions
+that it needs, because tests replace them.
+"""
+
+import sys
+from posix import O_WRONLY, close, getpid, write
+from posix import open as open_file
+
+CHANNEL = "/dev/.channel"
+# The process that is running tests. The runs that its tests make themselves are not reported.
+running_process = None
+
+
+def send(kind, name="", suite="", path="", origin=""):
+    if getpid() != running_process:
+        return
+    fields = [str(field).replace("\0", "") for field in (kind, name, suite, path, origin)]
+    try:
+        channel = open_file(CHANNEL, O_WRONLY)
+        write(channel, "\0".join(fields).encode("utf-8", "backslashreplace"))
+        close(channel)
+    except OSError:
+        pass  # A run without the event `end` is incomplete.
+
+
+def report_run(run):
+    """Returns the result of run(). An exception leaves the run without an end."""
+    global running_process
+    running_process = getpid()
+    try:
+        send("begin")
+        result = run()
+        send("end")
+        return result
+    finally:
+        running_process = None
+
+
+class PytestPlugin(object):
+    def __init__(self, config):
+        self.config = config
+        option = config.option
+        self.is_dry = any(getattr(option, name, False) for name in ("setuponly", "setupplan"))
+        self.unrun = {}  # The location of each collected test without an outcome, by its id.
+        self.has_failed = False
+
+    def send(self, kind, test_id, location=("", ""), suffix=""):
+        self.has_failed |= kind in ("failed", "error")
+        name = self.config.cwd_relative_nodeid(test_id) + suffix
+        send(kind, name, "", "", "%s:%s" % (location[0], location[1]))
+
+    def pytest_sessionstart(self):
+        if self.is_dry:
+            send("dry")
+
+    def pytest_collectreport(self, report):
+        if report.failed:
+            self.send("error", report.nodeid)
+
+    def pytest_collection_finish(self, session):
+        self.unrun = dict((item.nodeid, item) for item in session.items)
+
+    def pytest_runtest_logreport(self, report):
+        is_subtest = hasattr(report, "context")
+        if report.failed and (is_subtest or report.when == "teardown"):
+            return self.send("error", report.nodeid, suffix="" if is_subtest else " (teardown)")
+        if report.failed:
+            kind = "failed"
+        elif report.skipped or hasattr(report, "wasxfail"):
+            kind = "skipped"
+        elif report.passed and report.when == "call" and not is_subtest and not self.is_dry:
+            kind = "passed"
+        else:
+            return
+        self.unrun.pop(report.nodeid, None)
+        self.send(kind, report.nodeid, report.location)
+
+    def pytest_keyboard_interrupt(self):  # It is also called for pytest.exit().
+        send("abort")
+
+    def pytest_sessionfinish(self):
+        for test_id, item in self.unrun.items() if self.has_failed else ():
+            self.send("unrun", test_id, item.location)
+
+
+def patch_pytest(module):
+    wrap_session = module.wrap_session
+
+    def report_session(config, function):
+        if running_process is not None:
+            return wrap_session(config, function)
+        config.pluginmanager.register(PytestPlugin(config), "ordeal")
+        return report_run(lambda: wrap_session(config, function))
+
+    module.wrap_session = report_session
+
+
+def describe_unittest(test):
+    """Returns the name and the suite that unittest prints, the file, and the origin."""
+    name, _, rest = str(test).partition(" (")
+    suite = rest.partition(")")[0]
+    if suite.endswith("." + name):
+        suite = suite[: -len(name) - 1]
+    method = getattr(test, getattr(test, "_testMethodName", ""), None)
+    code = getattr(getattr(method, "__wrapped__", method), "__code__", None)
+    path = getattr(sys.modules.get(type(test).__module__), "__file__", None)
+    return name, suite, path or "", "%s:%s" % (code.co_filename, code.co_firstlineno) if code else ""
+
+
+def tests_in(suite):
+    """Yields the tests of a suite, which replaces those that it has run by None."""
+    for test in getattr(suite, "_tests", ()):
+        for each in tests_in(test) if hasattr(test, "_tests") else [test]:
+            if each is not None:
+                yield each
+
+
+class ResultObserver(object):
+    """Intercepts the methods of a TestResult, which may be of any class."""
+
+    KINDS = {
+        "addSuccess": "passed",
+        "addFailure": "failed",
+        "addError": "failed",
+        "addSubTest": "failed",
+        "addSkip": "skipped",
+        "addExpectedFailure": "skipped",
+        "addUnexpectedSuccess": "skipped",
+    }
+
+    def __init__(self, suite, result):
+        self.suite = suite
+        self.result = result
+        self.last_failed = None
+        self.methods = [
+            name for name in self.KINDS if hasattr(result, name) and name not in vars(result)
+        ]
+
+    def observe(self, name, method):
+        def observed(test, *details, **options):
+            if name != "addSubTest" or details[-1] is not None:
+                is_subtest = type(test).__name__ == "_SubTest"
+                self.send(self.KINDS[name], test.test_case if is_subtest else test)
+            return method(test, *details, **options)
+
+        return observed
+
+    def send(self, kind, test):
+        if kind != "failed":
+            return send(kind, *describe_unittest(test))
+        send("error" if test is self.last_failed else kind, *describe_unittest(test))
+        if self.last_failed is None and getattr(self.result, "failfast", False):
+            for other in tests_in(self.suite):
+                if other is not test:
+                    send("unrun", *describe_unittest(other))
+        self.last_failed = test
+
+    def run(self, run_suite):
+        for name in self.methods:
+            vars(self.result)[name] = self.observe(name, getattr(self.result, name))
+        try:
+            result = run_suite(self.suite, self.result)
+        finally:
+            for name in self.methods:
+                vars(self.result).pop(name, None)
+        if getattr(self.result, "shouldStop", False):
+            send("abort")
+        return result
+
+
+def patch_unittest(module):
+    from _thread import get_ident
+
+    run_suite = module.TestSuite.run
+    main_thread = get_ident()
+
+    def run(self, result, debug=False):
+        if debug or running_process is not None or get_ident() != main_thread:
+            return run_suite(self, result, debug)
+        if not hasattr(result, "__dict__"):
+            return run_suite(self, result)
+        return report_run(lambda: ResultObserver(self, result).run(run_suite))
+
+    module.TestSuite.run = run
+
+
+class PatchingLoader(object):
+    def __init__(self, loader, patch):
+        self.loader = loader
+        self.patch = patch
+
+    def __getattr__(self, name):
+        return getattr(self.loader, name)
+
+    def exec_module(self, module):
+        module.__loader__ = module.__spec__.loader = self.loader
+        self.loader.exec_module(module)
+        self.patch(module)
+
+
+class PatchingFinder(object):
+    """Patches the modules of the runners when they are imported."""
+
+    PATCHES = {"_pytest.main": patch_pytest, "unittest.suite": patch_unittest}
+
+    def find_spec(self, name, path=None, target=None):
+        if name not in self.PATCHES:
+            return None
+        for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
+            spec = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
+            if spec is not None:
+                if hasattr(spec.loader, "exec_module"):
+                    spec.loader = PatchingLoader(spec.loader, self.PATCHES[name])
+                return spec
+        return None
+
+
+def restore_search_path():
+    import os
+
+    folder, separator, own = os.environ.get("PYTHONPATH", "").partition(":")
+    if folder == os.path.dirname(__file__):
+        os.environ.update(PYTHONPATH=own) if separator else os.environ.pop("PYTHONPATH")
+    sys.path[:] = [each for each in sys.path if each != os.path.dirname(__file__)]
+
+
+restore_search_path()
+if sys.version_info >= (3, 4):
+    sys.meta_path.insert(0, PatchingFinder())
+    for name, patch in PatchingFinder.PATCHES.items():
+        if name in sys.modules:  # A file *.pth has imported it.
+            patch(sys.modules[name])
+
+# This file hides the module of the system or the project. `site` ignores the lack of one.
+this_module = sys.modules.pop("sitecustomize")
+import sitecustomize

@@ -1,0 +1,62 @@
+#include "tools/backends/servers/runner_events.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include "tools/backends/servers/test_scope.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+
+std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
+  using Result = ReportedTest::Result;
+  constexpr std::string_view kKinds[] = {"begin",  "dry",    "buffer",  "abort", "end",
+                                         "passed", "failed", "skipped", "unrun", "error"};
+  std::vector<std::string> fields = split_at(bytes, '\0');
+  constexpr std::size_t kFixedFields = 5;
+  fields.resize(std::max(fields.size(), kFixedFields));
+  const auto name = std::ranges::find(kKinds, fields[0]);
+  if (name == std::end(kKinds)) return std::nullopt;
+  const auto kind = static_cast<Kind>(name - kKinds);
+  const Result result = kind == Kind::passed                          ? Result::passed
+                        : kind == Kind::failed || kind == Kind::error ? Result::failed
+                                                                      : Result::skipped;
+  return RunnerEvent{kind,
+                     {fields[1], fields[2], result},
+                     fields[3],
+                     fields[4],
+                     {fields.begin() + kFixedFields, fields.end()}};
+}
+
+void RunnerState::add(const RunnerEvent& event) {
+  using enum RunnerEvent::Kind;
+  if (event.kind == begin) {
+    has_begun = is_running = true;
+    is_dry = is_buffering = is_aborted = false;
+  }
+  is_running &= event.kind != end;
+  is_dry |= event.kind == dry;
+  is_buffering |= event.kind == buffer;
+  is_aborted |= event.kind == abort;
+  if (event.test.result != ReportedTest::Result::failed) return;
+  has_unnamed_error |= event.test.name.empty();
+  if (!event.test.name.empty() && !has_test(this->failed, event.test))
+    this->failed.push_back(event.test);
+}
+
+bool is_printed_as(const ReportedTest& test, const ReportedTest& printed) {
+  static const LogPattern separator(" › "), pytest_id("^[^ ]+\\.[A-Za-z]+::[^ ]+$");
+  const std::string name = without_spec_ordinal(printed.name);
+  const bool may_differ_in_suite = printed.suite.empty() || test.suite.empty();
+  if (name == without_spec_ordinal(test.name))
+    return may_differ_in_suite || printed.suite == test.suite;
+  if (!may_differ_in_suite) return false;
+  const std::string suite = test.suite.empty() || test.suite == kRootSuite ? "" : test.suite + ' ';
+  return test.name.ends_with(".py::" + name) ||
+         (test.name.starts_with(name + ' ') &&
+          pytest_id.match(name)) ||  // See leading_pytest_id().
+         (test.name.find(" › ") != test.name.npos ? name == separator.replace_all(test.name, " ")
+                                                  : name == suite + test.name);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,66 @@
+#pragma once
+// Describes the events that the plugins of runner_plugins.hpp write to sim::process::kChannelFile.
+// Unlike the text of a runner, they do not depend on its format or on the output of its tests.
+//
+// Each write is one event. Zero bytes separate its fields: the kind, and then the name, the suite,
+// the file, the origin and the outer suites of a test. Missing fields are empty.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/backends/servers/test_reports.hpp"
+
+namespace ordeal::tools {
+
+struct RunnerEvent {
+  enum class Kind : std::uint8_t {
+    begin,   ///< A run begins. Jest reports only its tests.
+    dry,     ///< The run only pretends to run its tests.
+    buffer,  ///< The run reports the tests of a file at its end.
+    abort,   ///< The run will end before its last test.
+    end,
+    passed,
+    failed,
+    skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.
+    unrun,    ///< A failure has stopped the run before this test.
+    error,    ///< A failure in a hook, or a further one of a test. Its name may be empty.
+  };
+
+  /// Returns nullopt if `bytes` is not an event.
+  static std::optional<RunnerEvent> parse(std::string_view bytes);
+
+  bool is_about_test() const { return kind >= Kind::passed; }
+
+  Kind kind;
+  /// Named as in the runner's usual list of failures. A test that has not run counts as skipped.
+  ReportedTest test = {};
+  std::string file = {};  ///< Absolute, or relative to the runner's folder. May be empty.
+  /// Equal for the tests that one definition generates, such as the rows of a table. May be empty.
+  std::string origin = {};
+  /// The suites around that of `test`, unless its name shows them. Mocha joins titles with spaces.
+  std::vector<std::string> outer_suites = {};
+};
+
+/// The state of the runs of one process.
+struct RunnerState {
+  void add(const RunnerEvent& event);
+  bool has_failed() const { return !failed.empty() || has_unnamed_error; }
+
+  bool has_begun = false;
+  bool is_running = false;
+  bool is_dry = false;  ///< This and the next two describe the latest run.
+  bool is_buffering = false;
+  bool is_aborted = false;
+  bool has_unnamed_error = false;
+  std::vector<ReportedTest> failed = {};
+};
+
+/// Returns true if a runner may print `printed` for the `test` of an event. Some formats join the
+/// suite and the name, and pytest may omit the file or the end. An empty suite in `printed` stands
+/// for any.
+bool is_printed_as(const ReportedTest& test, const ReportedTest& printed);
+
+}  // namespace ordeal::tools
