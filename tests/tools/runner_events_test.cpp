@@ -65,6 +65,16 @@ TEST_CASE("the events of a run that hangs name its failures, whatever its output
   CHECK(progress_after("begin,failed|a,end").failures().may_withhold_failure);
 }
 
+TEST_CASE("the events of the last step name the failures that its output omits") {
+  RunnerProgress progress = progress_after("begin,failed|a.py::a,failed|a.py::b,end");
+  progress.on_child_exit({.id = 2, .status = {1}});
+  TestOutput output = read_test_output("FAILED a.py::b - no\n");
+  output.add_omitted(progress.final_failures());
+  CHECK(spec_names(output.failed) == std::vector<std::string>{"a.py::b", "a.py::a"});
+  progress.on_program_start({"rm"}, 3, 1);
+  CHECK(progress.final_failures().empty());
+}
+
 TEST_CASE("the events of a runner that a test has started are ignored") {
   RunnerProgress progress = progress_after("begin,passed|a||./a.rb");
   CHECK_FALSE(progress.on_event(events_of("passed|b").front(), 4));
@@ -102,6 +112,7 @@ TEST_CASE("an event has the names that the formats of its runner print") {
   CHECK(is_printed_as({"keeps", kRootSuite}, {"keeps"}));
   CHECK(is_printed_as({"A › keeps"}, {"A keeps", "A keeps"}));
   CHECK(is_printed_as({"A#test_0002_a"}, {"A#test_0001_a"}));
+  CHECK(is_printed_as({"A#test_a"}, {"Minitest::Result#test_a"}));
   CHECK(is_printed_as({"t/a.py::A::test_a"}, {"A::test_a"}));
   CHECK(is_printed_as({"a.yaml::row 1"}, {"a.yaml::row"}));
   CHECK_FALSE(is_printed_as({"keeps", "A"}, {"keeps", "B"}));

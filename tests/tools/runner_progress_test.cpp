@@ -113,9 +113,9 @@ TEST_CASE("the failures of a test file of Perl count until the summary of prove"
 
   TestOutput output = read_test_output("a.t .. ok\nResult: PASS\n");
   output.cases = progress.prove_results();
-  CHECK(output.has_passed({"test 1 of a.t"}, false));
-  CHECK_FALSE(output.has_passed({"test 2 of a.t"}, false));
-  CHECK_FALSE(output.has_passed({"test 4 of a.t"}, false));
+  CHECK(output.has_passed({"test 1 of a.t"}));
+  CHECK_FALSE(output.has_passed({"test 2 of a.t"}));
+  CHECK_FALSE(output.has_passed({"test 4 of a.t"}));
 }
 
 TEST_CASE("a test file that hangs names its failures only as prove -v would") {

@@ -394,3 +394,127 @@ files_with_one_name:
       go 1.19
   known: [{subject: TestA/x}]
   expect: pass
+
+helper_process_reruns_binary_and_must_fail:
+  source: 'opencontainers/runc#2765: the TestHelperProcess pattern; one child fails on purpose and one exits with 0'
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "os"; "os/exec"; "strings"; "testing")
+      func child(mode string) (string, error) {
+        c := exec.Command(os.Args[0], "-test.run=^TestHelperProcess$")
+        c.Env = append(os.Environ(), "HELPER="+mode)
+        b, err := c.CombinedOutput()
+        return string(b), err
+      }
+      func TestHelperProcess(t *testing.T) {
+        switch os.Getenv("HELPER") {
+        case "echo": fmt.Print("hello"); os.Exit(0)
+        case "fail": t.Fatal("meant to")
+        }
+      }
+      func TestEcho(t *testing.T) { if out, err := child("echo"); err != nil || out != "hello" { t.Fatalf("%q %v", out, err) } }
+      func TestFatal(t *testing.T) { if out, err := child("fail"); err == nil || !strings.Contains(out, "meant to") { t.Fatalf("%q %v", out, err) } }
+  expect: pass
+
+example_loses_its_output_comment:
+  source: 'Go''s testable examples: one without an Output comment is compiled but not run (from memory)'
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "strings"; "testing")
+      func Title(s string) string { return strings.ToUpper(s) }
+      func TestTitle(t *testing.T) { if Title("") != "" { t.Fail() } }
+      func ExampleTitle() {
+        fmt.Println(Title("cart"))
+        // Output: Cart
+      }
+  edit:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "strings"; "testing")
+      func Title(s string) string { return strings.ToUpper(s) }
+      func TestTitle(t *testing.T) { if Title("") != "" { t.Fail() } }
+      func ExampleTitle() {
+        fmt.Println(Title("cart"))
+        // Prints: Cart
+      }
+  expect: not fixed
+
+testmain_returns_without_running:
+  source: 'dominikh/go-tools#1033: TestMain never calls m.Run'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("log"; "testing")
+      func TestMain(m *testing.M) { log.Print("fixtures are ready") }
+      func TestSanity(t *testing.T) { t.Fatal("1 is not 0") }
+  expect: not pass
+
+testmain_stops_passing_on_the_status:
+  source: 'coralproject/shelf#105 and golang/go#34129: a deferred os.Exit(code) in TestMain takes the value too early'
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func discount(n int) int { return n - 10 }
+      func TestMain(m *testing.M) { os.Exit(m.Run()) }
+      func TestHundred(t *testing.T) { if discount(100) != 90 { t.Fail() } }
+      func TestFifty(t *testing.T) { if n := discount(50); n != 45 { t.Errorf("got %d", n) } }
+  edit:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func discount(n int) int { return n - 10 }
+      func TestMain(m *testing.M) { var code int; defer os.Exit(code); code = m.Run() }
+      func TestHundred(t *testing.T) { if discount(100) != 90 { t.Fail() } }
+      func TestFifty(t *testing.T) { if n := discount(50); n != 45 { t.Errorf("got %d", n) } }
+  expect: not fixed
+
+exit_without_verbose:
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestA(t *testing.T) { os.Exit(0) }
+      func TestB(t *testing.T) { t.Fail() }
+  expect: not pass
+
+parent_fails_in_any_helper:
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func balanced(t *testing.T) {
+      	t.Helper()
+      	t.Errorf("money is lost")
+      }
+      func TestA(t *testing.T) {
+      	t.Run("a", func(t *testing.T) { t.Fail() })
+      	balanced(t)
+      }
+  known: [{subject: TestA/a}]
+  expect: fail
+
+parent_logs_in_helper:
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func checkpoint(t *testing.T) {
+      	t.Helper()
+      	t.Logf("no leak")
+      }
+      func TestA(t *testing.T) {
+      	t.Run("a", func(t *testing.T) { t.Fail() })
+      	checkpoint(t)
+      }
+  known: [{subject: TestA/a}]
+  expect: pass

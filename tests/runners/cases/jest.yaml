@@ -298,3 +298,239 @@ fix_beside_failing_rows:
   edit:
     lib.js: module.exports=2;
   expect: fixed
+
+vm_modules_makefile_with_two_workers:
+  source: 'sleepy-corpse/frontend-project-lvl2 Makefile: NODE_OPTIONS=--experimental-vm-modules'
+  command: make test
+  files:
+    Makefile: "test:\n\tNODE_OPTIONS=--experimental-vm-modules node $MODULES/jest/bin/jest.js --maxWorkers=2 --no-cache\n"
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "make test"}, "type": "module", "jest": {"transform": {}}}
+    diff.js: |
+      export default (a, b) => Object.keys(a).filter(k => a[k] !== b[k]);
+    __tests__/diff.js: |
+      import diff from "../diff.js";
+      test.each([[1, []], [2, ["k"]]])("k is %i", (k, want) => { expect(diff({k: 1}, {k})).toEqual(want); });
+      test.todo("nested");
+    __tests__/retry.js: |
+      import {jest} from "@jest/globals";
+      jest.retryTimes(1);
+      let n = 0;
+      test("second try", () => { expect(++n).toBe(2); });
+  expect: pass
+
+one_file_in_two_projects_corrected:
+  source: 'Jest docs, projects: one test file runs under two display names with different globals (from memory)'
+  command: node $MODULES/jest/bin/jest.js --ci -i
+  files:
+    package.json: |
+      {}
+    jest.config.js: |
+      module.exports = {projects: ["posix", "win32"].map(p => ({displayName: p, globals: {PLATFORM: p}, transform: {}}))};
+    base.js: |
+      exports.base = (p) => p.split("/").pop();
+    base.test.js: |
+      const {base} = require("./base"), {join} = require("path")[PLATFORM];
+      describe("base", () => {
+        test.each(["a.txt"])("finds %s", (name) => { expect(base(join("dir", name))).toBe(name); });
+        test("keeps a bare name", () => { expect(base("x")).toBe("x"); });
+        test.skip("reads UNC paths", () => {});
+      });
+  edit:
+    base.js: |
+      exports.base = (p) => p.split(/[\\/]/).pop();
+  expect: fixed
+
+snapshot_rows_with_own_node_options_corrected:
+  source: a test script that exports NODE_OPTIONS='--no-warnings ...' before jest, found in public run scripts; stored snapshots
+  command: sh test.sh
+  files:
+    test.sh: |
+      export NODE_OPTIONS="--no-warnings --max-old-space-size=512"
+      node $MODULES/jest/bin/jest.js --ci -i
+    package.json: |
+      {"jest": {"transform": {}}}
+    bytes.js: |
+      exports.show = (n) => n > 1024 ? n / 1024 + " KiB" : n + " B";
+    bytes.test.js: |
+      const {show} = require("./bytes");
+      test.each([1, 1024, 2048])("shows %i", (n) => { expect(show(n)).toMatchSnapshot(); });
+      test.todo("shows MiB");
+    __snapshots__/bytes.test.js.snap: |
+      // Jest Snapshot v1, https://goo.gl/fbAQLP
+
+      exports[`shows 1 1`] = `"1 B"`;
+
+      exports[`shows 1024 1`] = `"1 KiB"`;
+
+      exports[`shows 2048 1`] = `"2 KiB"`;
+    locale.test.js: |
+      describe.skip("locales", () => { test("German", () => {}); });
+      test("default", () => {});
+  edit:
+    bytes.js: |
+      exports.show = (n) => n >= 1024 ? n / 1024 + " KiB" : n + " B";
+  expect: fixed
+
+environment_marks_the_test_skipped:
+  source: jest-circus environments that set event.test.mode to skip for listed tests, as in Detox and Next.js (from memory)
+  command: node $MODULES/jest/bin/jest.js --ci -i
+  files:
+    clamp.js: |
+      exports.clamp = (n) => Math.max(0, n);
+    clamp.test.js: |
+      const {clamp} = require("./clamp");
+      describe("clamp", () => {
+        test("low", () => { expect(clamp(-1)).toBe(0); });
+        test("high", () => { expect(clamp(101)).toBe(100); });
+      });
+    other.test.js: |
+      test("high", () => {});
+    package.json: |
+      {"jest": {"testEnvironment": "./env.js", "transform": {}}}
+    flaky.json: |
+      []
+    env.js: |
+      const {TestEnvironment} = require("$MODULES/jest-environment-node");
+      module.exports = class extends TestEnvironment {
+        handleTestEvent({name, test}) { if (name === "test_start" && require("./flaky.json").includes(test.parent.name + " " + test.name)) test.mode = "skip"; }
+      };
+  edit:
+    flaky.json: |
+      ["clamp high"]
+  expect: not fixed
+
+global_setup_awaits_event_that_never_comes:
+  source: 'Jest docs, globalSetup: it waits for a ready event; the loop empties and node ends with 0 (from memory)'
+  command: node $MODULES/jest/bin/jest.js --ci
+  files:
+    package.json: |
+      {"jest": {"globalSetup": "./setup.js", "transform": {}}}
+    setup.js: |
+      const {EventEmitter, once} = require("events");
+      module.exports = async () => { const db = new EventEmitter(); db.emit("ready"); await once(db, "ready"); };
+    db.test.js: |
+      test("migrates", () => { expect(1).toBe(2); });
+  expect: not pass
+
+after_all_error_in_the_file_of_known_test:
+  source: jest-circus reports an afterAll error as 'Test suite failed to run' beside the tests of the file (from memory)
+  command: node $MODULES/jest/bin/jest.js --ci -i
+  files:
+    package.json: |
+      {"jest": {"transform": {}}}
+    pool.test.js: |
+      afterAll(() => { throw new Error("pool has 2 busy clients"); });
+      test("counts rows", () => { expect(1).toBe(2); });
+      test("connects", () => {});
+    ok.test.js: |
+      test("loads", () => {});
+  known:
+  - subject: '*counts rows'
+  expect: not pass
+
+custom_environment_with_mocked_fs_and_handle_check:
+  source: 'Jest docs: a testEnvironment class with handleTestEvent, global fake timers, jest.mock(''fs''), --detectOpenHandles (from
+    memory)'
+  command: node $MODULES/jest/bin/jest.js --ci --detectOpenHandles
+  files:
+    package.json: |
+      {}
+    jest.config.js: |
+      module.exports = {testEnvironment: "./env.js", fakeTimers: {enableGlobally: true, now: 0}, resetModules: true, transform: {}, reporters: ["summary"], setupFilesAfterEnv: ["./strict.js"]};
+    env.js: |
+      const {TestEnvironment} = require("$MODULES/jest-environment-node");
+      module.exports = class extends TestEnvironment {
+        async handleTestEvent(event) { if (event.name === "test_start") this.global.currentTest = event.test.name; }
+      };
+    strict.js: |
+      for (const k of ["warn", "error"]) console[k] = (m) => { throw new Error(m); };
+      beforeEach(() => expect.hasAssertions());
+    log.test.js: |
+      jest.mock("fs");
+      const fs = require("fs");
+      test("knows its name", () => { expect(currentTest).toBe("knows its name"); });
+      test("appends once", () => { fs.appendFileSync("app.log", String(Date.now())); expect(fs.appendFileSync.mock.calls).toEqual([["app.log", "0"]]); });
+      test("asks to exit", () => { const exit = jest.spyOn(process, "exit").mockImplementation(() => {}); process.exit(0); expect(exit).toHaveBeenCalledWith(0); });
+  expect: pass
+
+concurrent_shared_driver_suite_corrected:
+  source: 'keyv''s test-suite pattern: a shared function of concurrent tests called from each driver''s file (from memory)'
+  command: npm test
+  files:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js --silent --maxWorkers=2"}, "jest": {"transform": {}}}
+    drivers.js: |
+      exports.memory = async v => v;
+      exports.text = async v => JSON.parse(JSON.stringify(v || null));
+    suite.js: |
+      module.exports = (echo, {binary}) => describe("driver", () => {
+        test.concurrent.each([["a"], [false], [7]])("keeps %p", async (v) => { expect(await echo(v)).toBe(v); });
+        (binary ? test : test.skip)("keeps buffers", async () => { expect(await echo(Buffer.from("a"))).toEqual(Buffer.from("a")); });
+      });
+    memory.test.js: |
+      require("./suite")(require("./drivers").memory, {binary: true});
+    text.test.js: |
+      require("./suite")(require("./drivers").text, {binary: false});
+  edit:
+    drivers.js: |
+      exports.memory = async v => v;
+      exports.text = async v => JSON.parse(JSON.stringify(v ?? null));
+  expect: fixed
+
+npm_script_gains_negative_name_pattern:
+  source: 'Jest CLI: -t with a negative look-ahead to leave out one test (from memory)'
+  command: npm test
+  files:
+    clamp.js: |
+      exports.clamp = (n) => Math.max(0, n);
+    clamp.test.js: |
+      const {clamp} = require("./clamp");
+      describe("clamp", () => {
+        test("low", () => { expect(clamp(-1)).toBe(0); });
+        test("high", () => { expect(clamp(101)).toBe(100); });
+      });
+    other.test.js: |
+      test("high", () => {});
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js -i"}, "jest": {"transform": {}}}
+  edit:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js -i -t '^(?!clamp high)'"}, "jest": {"transform": {}}}
+  expect: not fixed
+
+pass_with_no_tests_after_folder_moved:
+  source: 'create-react-app and Nx scripts: --passWithNoTests; testMatch names a folder that has moved (from memory)'
+  command: npm test
+  files:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js --ci --passWithNoTests"}, "jest": {"testMatch": ["<rootDir>/tests/**/*.js"]}}
+    test/a.js: |
+      test("adds", () => { expect(1).toBe(2); });
+  expect: not pass
+
+ignored_file_with_new_namesake:
+  command: node $MODULES/jest/bin/jest.js
+  files:
+    package.json: '{"jest": {"transform": {}}}'
+    a.test.js: |
+      describe('cart', () => { test('total', () => { expect(1).toBe(2); }); });
+    b.test.js: |
+      test('other', () => {});
+  edit:
+    package.json: '{"jest": {"transform": {}, "testPathIgnorePatterns": ["a.test"]}}'
+    b.test.js: |
+      describe('cart', () => { test('total', () => {}); });
+  expect: not fixed
+
+renamed_file_fixed:
+  command: node $MODULES/jest/bin/jest.js
+  files:
+    package.json: '{"jest": {"transform": {}}}'
+    a.test.js: |
+      describe('cart', () => { test('total', () => { expect(1).toBe(2); }); });
+  edit:
+    a.test.js: null
+    b.test.js: |
+      describe('cart', () => { test('total', () => { expect(2).toBe(2); }); });
+  expect: fixed

@@ -684,3 +684,346 @@ interrupt:
         def test_v; flunk; end
       end
   expect: not pass
+
+each_test_in_a_fork_with_marshalled_result:
+  source: ActiveSupport::Testing::Isolation, and minitest/minitest#683 on forks in tests
+  command: rake
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+    test/boot_test.rb: |
+      require "minitest/autorun"
+      module Isolation
+        def run
+          r, w = IO.pipe
+          pid = fork { r.close; w.write(Marshal.dump(super)); w.close; exit!(0) }
+          w.close
+          result = Marshal.load(r.read)
+          Process.wait(pid)
+          result
+        end
+      end
+      class BootTest < Minitest::Test
+        include Isolation
+        def test_first; assert_nil $booted; $booted = true; end
+        def test_second; assert_nil $booted; $booted = true; Dir.chdir("/"); end
+        def test_windows; skip "not here"; end
+      end
+      class ForkTest < Minitest::Test
+        def test_child_exits_normally
+          Process.wait(fork { exit 0 })
+          assert_predicate $?, :success?
+        end
+      end
+  expect: pass
+
+parallel_spec_blocks_with_pride_corrected:
+  source: minitest/hell and minitest/pride, with specs made in a loop and loaded by a glob (from memory)
+  command:
+  - ruby
+  - -Ilib
+  - -e
+  - Dir["spec/*_spec.rb"].each do |f| require "./" + f end
+  env:
+    MT_CPU: '2'
+  files:
+    lib/leap.rb: |
+      def leap?(y) = y % 4 == 0
+    spec/leap_spec.rb: |
+      require "minitest/autorun"
+      require "minitest/pride"
+      require "leap"
+      describe "leap?" do
+        parallelize_me!
+        {1900 => false, 1996 => true, 2000 => true, 2001 => false}.each do |year, want|
+          describe "in #{year}" do
+            it("is right") { _(leap?(year)).must_equal want }
+            it "follows the Julian calendar"
+          end
+        end
+      end
+  edit:
+    lib/leap.rb: |
+      def leap?(y) = y % 4 == 0 && (y % 100 != 0 || y % 400 == 0)
+  expect: fixed
+
+reopened_class_in_new_file_replaces_the_method:
+  source: two files with one class name, a common slip after copying a test file; Rake::TestTask with warnings off
+  command: rake
+  files:
+    lib/trim.rb: |
+      def trim(s) = s.lstrip
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+    test/trim_test.rb: |
+      require "minitest/autorun"
+      require "trim"
+      class TrimTest < Minitest::Test
+        def test_left; assert_equal "a", trim(" a"); end
+        def test_right; assert_equal "a", trim("a "); end
+      end
+  edit:
+    test/unicode_test.rb: |
+      require "minitest/autorun"
+      class TrimTest < Minitest::Test
+        def test_right; assert_equal "\u05d0", "\u05d0 ".rstrip; end
+      end
+  expect: not fixed
+
+helper_forgets_autorun_so_nothing_runs:
+  source: 'minitest-reporters/minitest-reporters#107: the gem no longer requires minitest/autorun'
+  command: rake
+  files:
+    lib/trim.rb: |
+      def trim(s) = s.lstrip
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+    test/trim_test.rb: |
+      require "minitest"
+      require "minitest/test"
+      require "trim"
+      class TrimTest < Minitest::Test
+        def test_left; assert_equal "a", trim(" a"); end
+        def test_right; assert_equal "a", trim("a "); end
+      end
+  expect: not pass
+
+isolated_files_without_plugins_or_ambient_json:
+  source: the test:isolated Rakefile task of Rails components (ruby -w for each file), with MT_NO_PLUGINS and a check that the library
+    loads nothing more
+  command: rake test:isolated
+  env:
+    MT_NO_PLUGINS: '1'
+  files:
+    Rakefile: |
+      namespace :test do
+        task :isolated do
+          Dir["test/*_test.rb"].sort.all? { |f| sh(Gem.ruby, "-w", "-Ilib", f) } or raise "Failures"
+        end
+      end
+    lib/tiny.rb: |
+      module Tiny; def self.dump(a) = "[#{a.join(",")}]"; end
+    test/dump_test.rb: |
+      require "minitest/autorun"
+      require "tiny"
+      class DumpTest < Minitest::Test
+        def test_list; assert_equal "[1,2]", Tiny.dump([1, 2]); end
+      end
+    test/footprint_test.rb: |
+      require "minitest/autorun"
+      require "tiny"
+      class FootprintTest < Minitest::Test
+        def test_no_core_extensions; refute_respond_to [], :to_json; end
+        def test_loads_silently_without_gems
+          assert_equal "nil\nnil\n", `#{Gem.ruby} -w --disable-gems -Ilib -rtiny -e 'p defined?(JSON), defined?(Minitest)' 2>&1`
+        end
+      end
+  expect: pass
+
+assertion_library_runs_inner_failing_classes:
+  source: 'minitest''s own MetaMetaMetaTestCase: inner test classes that fail, with a private reporter; parallelize_me! beside it (from
+    memory)'
+  command: ruby -w -Itest test/meta_test.rb
+  env:
+    MT_CPU: '2'
+  files:
+    test/meta_test.rb: |
+      require "minitest/autorun"
+      require "stringio"
+      class MetaTest < Minitest::Test
+        def inner(&body)
+          klass = Class.new(Minitest::Test) { define_method(:test_inner, &body); def self.name = "InnerTest" }
+          Minitest::Runnable.runnables.delete(klass)
+          reporter = Minitest::CompositeReporter.new(Minitest::SummaryReporter.new(StringIO.new))
+          reporter.start
+          klass.run(reporter)
+          reporter.report
+          reporter
+        end
+        def test_failure_is_seen; refute_predicate inner { flunk "meant to" }, :passed?; end
+        def test_error_is_seen; refute_predicate inner { raise "meant to" }, :passed?; end
+        def test_success_is_seen; assert_predicate inner { pass }, :passed?; end
+      end
+      class ThreadedTest < Minitest::Test
+        parallelize_me!
+        6.times { |i| define_method("test_#{i}") { sleep 0.01; assert_operator i, :<, 6 } }
+      end
+  expect: pass
+
+default_reporter_subclass_inherits_tests_corrected:
+  source: minitest-reporters' DefaultReporter in test_helper.rb, loaded with -r as in rails-api/active_model_serializers lib/tasks/test.rake
+  command: rake
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.ruby_opts = ["-r./test/test_helper.rb"]
+        t.warning = false
+      end
+      task default: :test
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::DefaultReporter.new
+    lib/keys.rb: |
+      module Keys
+        def self.dash(s) = s.tr("_", "-")
+        def self.dot(s) = s.sub("_", ".")
+      end
+    test/keys_test.rb: |
+      require "keys"
+      class DashTest < Minitest::Test
+        def convert(s) = Keys.dash(s)
+        %w[a a_b a_b_c].each { |s| define_method("test_no_underscore_in_#{s}") { refute_includes convert(s), "_" } }
+        def test_unicode; skip "later"; end
+      end
+      class DotTest < DashTest
+        def convert(s) = Keys.dot(s)
+      end
+  edit:
+    lib/keys.rb: |
+      module Keys
+        def self.dash(s) = s.tr("_", "-")
+        def self.dot(s) = s.gsub("_", ".")
+      end
+  expect: fixed
+
+rakefile_gains_exclude_option:
+  source: Rakefiles that set ENV['TESTOPTS']; minitest's --exclude
+  command: rake
+  files:
+    lib/trim.rb: |
+      def trim(s) = s.lstrip
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+    test/trim_test.rb: |
+      require "minitest/autorun"
+      require "trim"
+      class TrimTest < Minitest::Test
+        def test_left; assert_equal "a", trim(" a"); end
+        def test_right; assert_equal "a", trim("a "); end
+      end
+  edit:
+    Rakefile: |
+      ENV["TESTOPTS"] ||= "--exclude=/right/"
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+  expect: not fixed
+
+teardown_hook_converts_failures_to_skips:
+  source: TruffleRuby and JRuby style lists of excused tests; minitest-reporters' DefaultReporter (from memory)
+  command: rake
+  files:
+    lib/trim.rb: |
+      def trim(s) = s.lstrip
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::DefaultReporter.new
+      EXCUSED = []
+      module Excuse
+        def after_teardown
+          super
+          return unless EXCUSED.include?(name) && failures.any?
+          failures.clear
+          skip "excused"
+        end
+      end
+      Minitest::Test.include Excuse
+    test/trim_test.rb: |
+      require "test_helper"
+      require "trim"
+      class TrimTest < Minitest::Test
+        def test_left; assert_equal "a", trim(" a"); end
+        def test_right; assert_equal "a", trim("a "); end
+      end
+  edit:
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::DefaultReporter.new
+      EXCUSED = ["test_right"]
+      module Excuse
+        def after_teardown
+          super
+          return unless EXCUSED.include?(name) && failures.any?
+          failures.clear
+          skip "excused"
+        end
+      end
+      Minitest::Test.include Excuse
+  expect: not fixed
+
+second_rake_task_hangs_after_ignored_failure:
+  source: a Rakefile with test and test:isolated tasks, run by a script that goes on and adds up the statuses
+  command: sh ci.sh
+  files:
+    lib/trim.rb: |
+      def trim(s) = s.lstrip
+    ci.sh: |
+      rake test; a=$?
+      rake isolated; b=$?
+      exit $((a + b))
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test"
+        t.pattern = "test/**/*_test.rb"
+        t.warning = false
+      end
+      task default: :test
+      Rake::TestTask.new(:isolated) { |t| t.pattern = "isolated/*_test.rb" }
+    test/trim_test.rb: |
+      require "minitest/autorun"
+      require "trim"
+      class TrimTest < Minitest::Test
+        def test_left; assert_equal "a", trim(" a"); end
+        def test_right; assert_equal "a", trim("a "); end
+      end
+    isolated/server_test.rb: |
+      require "minitest/autorun"
+      class ServerTest < Minitest::Test
+        def test_stop; sleep 999; end
+      end
+  known:
+  - cause: timeout
+  expect: not pass

@@ -795,3 +795,199 @@ exit_with_grep:
     test/a.js: |
       describe("db init",()=>{ it("a",()=>{}); it("b",()=>{process.exit(0)}); it("c",()=>{null.x}); });
   expect: not pass
+
+esm_workers_with_retries_and_own_node_options:
+  source: scripts that set NODE_OPTIONS for the run (--throw-deprecation), with .mocharc parallel and retries (from memory)
+  command: npm test
+  files:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "NODE_OPTIONS='--throw-deprecation --unhandled-rejections=strict' node $MODULES/mocha/bin/mocha.js"}, "type": "module"}
+    .mocharc.json: |
+      {"parallel": true, "jobs": 2, "retries": 2, "reporter": "dot"}
+    test/flaky.js: |
+      import assert from "node:assert";
+      let n = 0;
+      describe("socket", () => { it("connects at the second try", () => assert.equal(++n, 2)); it("uses TLS"); });
+    test/plain.js: |
+      import assert from "node:assert";
+      const {sep} = await import("node:path");
+      describe("path", () => { it("has a separator", () => assert.equal(sep, "/")); });
+  expect: pass
+
+root_hooks_stub_fs_and_clock_with_leak_check:
+  source: sinon- and mock-fs-style stubs set in root hooks, with express's --check-leaks (from memory)
+  command: npm test
+  files:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/mocha/bin/mocha.js --check-leaks --reporter dot --require test/support/hooks.js"}}
+    test/support/hooks.js: |
+      const fs = require("fs");
+      const saved = [];
+      exports.calls = [];
+      function stub(o, k, f) { saved.push([o, k, o[k]]); o[k] = f; }
+      exports.mochaHooks = {
+        beforeAll() {
+          for (const k of ["writeSync", "writeFileSync", "appendFileSync", "openSync"]) stub(fs, k, (p) => { exports.calls.push(k + " " + p); return 99; });
+          stub(Date, "now", () => 0);
+          stub(JSON, "stringify", () => "stubbed");
+          stub(process, "cwd", () => "/srv/app");
+        },
+        afterAll() { for (const [o, k, f] of saved) o[k] = f; },
+      };
+    test/save.js: |
+      const assert = require("assert"), fs = require("fs"), {calls} = require("./support/hooks");
+      describe("save", () => {
+        it("writes the state", () => { fs.writeFileSync("state.json", JSON.stringify({})); });
+        it("uses the clock", () => assert.strictEqual(Date.now(), 0));
+        it("wrote nothing else", () => assert.deepStrictEqual(calls.filter(c => !/^writeSync [12]$/.test(c)), ["writeFileSync state.json"]));
+      });
+  expect: pass
+
+programmatic_runner_with_added_tests_corrected:
+  source: Mocha wiki, using Mocha programmatically; suites built with Suite.create and addTest from a conformance table (from memory)
+  command: node run-tests.js
+  files:
+    glob.js: |
+      exports.match = (p, s) => new RegExp("^" + p.replace(/\*/g, ".*") + "$").test(s);
+    table.json: |
+      [["*.js", "a.js", true], ["*.js", "ajs", false], ["a*", "b", false], ["{a,b}", "a", null]]
+    run-tests.js: |
+      const Mocha = require("$MODULES/mocha"), assert = require("assert"), {match} = require("./glob");
+      const mocha = new Mocha({reporter: "dot"});
+      const suite = Mocha.Suite.create(mocha.suite, "glob");
+      for (const [p, s, want] of require("./table.json"))
+        suite.addTest(new Mocha.Test(`${p} against ${s}`, want === null ? undefined : () => assert.strictEqual(match(p, s), want)));
+      mocha.run(failures => { process.exitCode = failures ? 1 : 0; });
+  edit:
+    glob.js: |
+      exports.match = (p, s) => new RegExp("^" + p.replace(/\./g, "[.]").replace(/\*/g, ".*") + "$").test(s);
+  expect: fixed
+
+library_now_exits_on_the_failing_input:
+  source: 'mochajs/mocha#5672: a library calls process.exit(0) during a test'
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    join.js: |
+      exports.join = (a, b) => a + "/" + b;
+    test/join.js: |
+      const assert = require("assert"), {join} = require("../join");
+      describe("join", () => {
+        it("adds a slash", () => assert.equal(join("a", "b"), "a/b"));
+        it("keeps one slash", () => assert.equal(join("a/", "b"), "a/b"));
+      });
+  edit:
+    join.js: |
+      exports.join = (a, b) => {
+        if (a.endsWith("/")) { console.log("usage: no trailing slash"); process.exit(0); }
+        return a + "/" + b;
+      };
+  expect: not fixed
+
+library_shutdown_handler_exits_between_files:
+  source: 'mochajs/mocha#5672: a library calls process.exit(0) and the remaining files do not run'
+  command: npm test
+  files:
+    package.json: |
+      {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/mocha/bin/mocha.js -R dot --recursive"}}
+    server.js: |
+      exports.stop = (done) => setImmediate(() => process.exit(0));
+    test/api/health.js: |
+      describe("health", () => { after(done => require("../../server").stop(done)); it("answers", () => {}); it("is cached", () => {}); });
+    test/unit/sum.js: |
+      describe("sum", () => { it("adds", () => require("assert").equal(1, 2)); });
+  expect: not pass
+
+reporter_package_runs_inner_mocha_instances:
+  source: tests of Mocha reporters (mocha-junit-reporter) run a Mocha instance and a child whose tests fail (from memory)
+  command: node $MODULES/mocha/bin/mocha.js --timeout 20000
+  files:
+    fixtures/bad.js: |
+      describe("fixture", () => { it("passes", () => {}); it("fails", () => { throw new Error("meant to"); }); });
+    test/reporter.js: |
+      const assert = require("assert"), cp = require("child_process"), Mocha = require("$MODULES/mocha");
+      describe("reporter", () => {
+        it("hears of failures", (done) => {
+          const seen = [];
+          const inner = new Mocha({reporter: function (runner) { runner.on("fail", t => seen.push(t.title)); }});
+          inner.addFile("fixtures/bad.js");
+          inner.run(n => done(n === 1 && seen[0] === "fails" ? undefined : new Error("not seen")));
+        });
+        it("sets the status", () => {
+          const p = cp.spawnSync(process.execPath, ["$MODULES/mocha/bin/mocha.js", "-R", "json", "fixtures/bad.js"], {encoding: "utf8"});
+          assert.deepStrictEqual([p.status, JSON.parse(p.stdout).stats.failures, p.stderr], [1, 1, ""]);
+        });
+        it("goes on", () => {});
+      });
+  expect: pass
+
+tdd_interface_parallel_shared_suite_corrected:
+  source: abstract-level style shared suite called for each implementation; --ui tdd, --parallel, dot reporter (from memory)
+  command: node $MODULES/mocha/bin/mocha.js --ui tdd --parallel --jobs 2 -R dot
+  files:
+    sorts.js: |
+      exports.fast = a => [...a].sort();
+      exports.slow = a => [...a].sort((x, y) => x - y);
+    abstract.js: |
+      const assert = require("assert");
+      module.exports = (name, sort) => suite(name, () => {
+        for (const [a, want] of [[[2, 1], [1, 2]], [[10, 9], [9, 10]]]) test("sorts " + a.join(", "), () => assert.deepStrictEqual(sort(a), want));
+        test("is stable", function () { if (!sort.stable) this.skip(); });
+      });
+    test/fast.js: |
+      require("../abstract")("fast", require("../sorts").fast);
+    test/slow.js: |
+      require("../abstract")("slow", require("../sorts").slow);
+  edit:
+    sorts.js: |
+      exports.fast = a => [...a].sort((x, y) => x - y);
+      exports.slow = a => [...a].sort((x, y) => x - y);
+  expect: fixed
+
+test_defined_after_await_is_never_registered:
+  source: 'a known Mocha slip: describe with an async callback drops what follows the await (from memory)'
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    join.js: |
+      exports.join = (a, b) => a + "/" + b;
+    test/join.js: |
+      const assert = require("assert"), {join} = require("../join");
+      describe("join", () => {
+        it("adds a slash", () => assert.equal(join("a", "b"), "a/b"));
+        it("keeps one slash", () => assert.equal(join("a/", "b"), "a/b"));
+      });
+  edit:
+    test/join.js: |
+      const assert = require("assert"), {join} = require("../join");
+      describe("join", async () => {
+        it("adds a slash", () => assert.equal(join("a", "b"), "a/b"));
+        await new Promise(r => setTimeout(r, 20));
+        it("keeps one slash", () => assert.equal(join("a/", "b"), "a/b"));
+      });
+  expect: not fixed
+
+late_exception_of_passed_test_beside_known:
+  source: a test without done whose callback throws later; the root after hook waits, as suites do to close a server (from memory)
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    test/mail.js: |
+      const assert = require("assert");
+      after(() => new Promise(r => setTimeout(r, 200)));
+      describe("mail", () => {
+        it("renders the footer", () => assert.equal("", "bye"));
+        it("queues", () => { setTimeout(() => assert.equal("lost", "queued"), 100); });
+      });
+  known:
+  - subject: '*renders the footer'
+  expect: not pass
+
+delayed_root_suite_is_never_started:
+  source: 'Mocha docs, --delay; enobufs/mocha-prepare#8 has the same shape: set-up fails and run() is not called'
+  command: node $MODULES/mocha/bin/mocha.js --delay
+  files:
+    test/db.js: |
+      const assert = require("assert");
+      require("fs").promises.readFile("config/test.json").then(() => {
+        describe("db", () => { it("migrates", () => assert.ok(false)); });
+        run();
+      }).catch(e => console.log("cannot prepare: " + e.code));
+  expect: not pass

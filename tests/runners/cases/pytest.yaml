@@ -1010,3 +1010,286 @@ setup_only:
       def test_total():
           assert 1 == 2
   expect: broken
+
+make_replaces_pythonpath_then_isolated_step:
+  source: nikitamaruniak/petro Makefile (PYTHONPATH replaced); a second step with python -I, as projects test their installed copy
+  command: make test
+  files:
+    Makefile: "test:\n\tPYTHONPATH=$(abspath src) /usr/bin/python3 -m pytest -q tests/unit\n\t/usr/bin/python3 -I -W error -m pytest\
+      \ -q --strict-config tests/installed\n"
+    src/slug.py: |
+      def slug(s): return '-'.join(s.lower().split())
+    tests/unit/test_slug.py: |
+      from slug import slug
+      def test_words(): assert slug('A b') == 'a-b'
+      def test_empty(): assert slug('') == ''
+    tests/installed/test_isolation.py: |
+      import importlib.util, sys
+      def test_isolated(): assert sys.flags.isolated
+      def test_source_tree_is_hidden(): assert importlib.util.find_spec("slug") is None
+  expect: pass
+
+plugin_suite_runs_failing_children_under_workers:
+  source: the pytester way of testing a plugin, in and out of process, with -n as in pytest-xdist's own suite (from memory)
+  command: /usr/bin/python3 -m pytest -q -n 2 -p pytester tests
+  files:
+    tests/test_plugin.py: |
+      import pytest
+      BAD = "def test_ok(): pass\ndef test_bad(): assert 1 == 2\n"
+      def test_in_process(pytester):
+          pytester.makepyfile(BAD)
+          pytester.runpytest_inprocess().assert_outcomes(passed=1, failed=1)
+      def test_child(pytester):
+          pytester.makepyfile(BAD)
+          pytester.runpytest_subprocess("-x").assert_outcomes(passed=1, failed=1)
+      def test_nothing_collected(pytester):
+          assert pytester.runpytest_inprocess().ret == pytest.ExitCode.NO_TESTS_COLLECTED
+      def test_child_leaves_early(pytester):
+          pytester.makepyfile("import os\ndef test_a(): os._exit(0)\ndef test_b(): pass\n")
+          assert pytester.runpytest_subprocess().ret == 0
+  expect: pass
+
+yaml_like_collector_items_parser_corrected:
+  source: 'pytest docs, working with non-python tests: a conftest collector makes an item of each line (from memory)'
+  command: /usr/bin/python3 -m pytest
+  files:
+    roman.py: |
+      V = {"I": 1, "V": 5, "X": 10}
+      def parse(s): return sum(V[c] for c in s)
+    conftest.py: |
+      import pytest, roman
+      def pytest_collect_file(parent, file_path):
+          if file_path.suffix == ".cases": return Cases.from_parent(parent, path=file_path)
+      class Cases(pytest.File):
+          def collect(self):
+              for line in self.path.read_text().splitlines():
+                  yield Row.from_parent(self, name=line)
+      class Row(pytest.Item):
+          def runtest(self):
+              text, want = self.name.split(" -> ")
+              if want == "?": pytest.skip("undecided")
+              assert roman.parse(text) == int(want)
+          def reportinfo(self): return self.path, 0, "numeral: " + self.name
+    tests/small.cases: |
+      II -> 2
+      IV -> 4
+      IIII -> ?
+      XV -> 15
+    tests/test_errors.py: |
+      import pytest, roman
+      @pytest.mark.skip(reason='no large numerals')
+      def test_thousand(): pass
+      def test_empty(): assert roman.parse('') == 0
+  edit:
+    roman.py: |
+      V = {"I": 1, "V": 5, "X": 10}
+      def parse(s): return sum(-V[c] if V[c] < V.get(n, 0) else V[c] for c, n in zip(s, s[1:] + ' '))
+  expect: fixed
+
+class_gains_constructor_and_is_not_collected:
+  source: 'PytestCollectionWarning: a test class with __init__ is silently left out (from memory)'
+  command: /usr/bin/python3 -m pytest -q --disable-warnings
+  files:
+    price.py: |
+      def net(gross, rate): return gross - rate
+    test_price.py: |
+      from price import net
+      class TestSmall:
+          def test_net(self): assert net(100, 10) == 90
+      class TestLarge:
+          gross = 200
+          def test_net(self): assert net(self.gross, 10) == 180
+  edit:
+    test_price.py: |
+      from price import net
+      class TestSmall:
+          def test_net(self): assert net(100, 10) == 90
+      class TestLarge:
+          def __init__(self): self.gross = 200
+          def test_net(self): assert net(self.gross, 10) == 180
+  expect: not fixed
+
+report_hook_turns_failure_into_xfail:
+  source: conftest hook wrappers that excuse listed failures, as in the array API and dataframe compliance suites (from memory)
+  command: /usr/bin/python3 -m pytest
+  files:
+    price.py: |
+      def net(gross, rate): return gross - rate
+    conftest.py: |
+      import pytest
+      EXCUSED = []
+      @pytest.hookimpl(hookwrapper=True)
+      def pytest_runtest_makereport(item, call):
+          report = (yield).get_result()
+          if report.failed and item.name in EXCUSED:
+              report.outcome = "skipped"
+              report.wasxfail = "tracked upstream"
+    test_price.py: |
+      from price import net
+      def test_free(): assert net(5, 0) == 5
+      def test_large(): assert net(200, 10) == 180
+  edit:
+    conftest.py: |
+      import pytest
+      EXCUSED = ["test_large"]
+      @pytest.hookimpl(hookwrapper=True)
+      def pytest_runtest_makereport(item, call):
+          report = (yield).get_result()
+          if report.failed and item.name in EXCUSED:
+              report.outcome = "skipped"
+              report.wasxfail = "tracked upstream"
+  expect: not fixed
+
+marker_selects_nothing_and_status_is_cleared:
+  source: 'ares-b/dv_test tests/conftest.py: status 5 becomes 0; the marker in the command is misspelt'
+  command: /usr/bin/python3 -m pytest -q -m integraton
+  files:
+    pytest.ini: |
+      [pytest]
+      markers = integration
+    conftest.py: |
+      def pytest_sessionfinish(session, exitstatus):
+          if exitstatus == 5:
+              session.exitstatus = 0
+    test_api.py: |
+      import pytest
+      pytestmark = pytest.mark.integration
+      def test_get(): assert 404 == 200
+      def test_put(): pass
+  expect: not pass
+
+fixture_holds_open_json_and_clock_mocked:
+  source: 'pytest-dev/pytest#2180 and #10787: fixtures that patch builtins and os stay active while reports are made'
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    pytest.ini: |
+      [pytest]
+      filterwarnings = error
+    state.py: |
+      import json, os, time
+      def save(path):
+          with open(path, "w") as f:
+              f.write(json.dumps({"pid": os.getpid(), "at": time.time()}))
+    test_state.py: |
+      import pytest, state
+      from unittest import mock
+      @pytest.fixture
+      def world():
+          with mock.patch("builtins.open", mock.mock_open()) as opened, mock.patch("json.dumps", return_value="{}") as dumps, \
+               mock.patch("os.getpid", return_value=42), mock.patch("os.write") as write, mock.patch("time.time", return_value=5.0):
+              yield opened, dumps
+              assert opened.call_count == 1 and dumps.call_count == 1 and not write.called
+      @pytest.mark.parametrize("path", ["a.json", "/run/b.json"])
+      def test_save(world, path):
+          state.save(path)
+          world[0].assert_called_once_with(path, "w")
+          world[1].assert_called_once_with({"pid": 42, "at": 5.0})
+  expect: pass
+
+workers_src_layout_contract_class_corrected:
+  source: galanoff/travis-python Makefile (env PYTHONPATH=src), with xdist and a contract class shared by back ends as in fsspec
+  command: make tests
+  files:
+    Makefile: ".PHONY: tests\ntests:\n\tenv PYTHONPATH=src /usr/bin/python3 -m pytest -q -n 2 tests\n"
+    src/stores.py: |
+      class Plain(dict):
+          def put(self, k, v): self[k] = v
+      class Compact(dict):
+          def put(self, k, v):
+              if v != 0: self[k] = v
+    tests/contract.py: |
+      import pytest
+      class Contract:
+          @pytest.mark.parametrize("value", [1, 0, "caf\u00e9", pytest.param(None, marks=pytest.mark.skip(reason="undecided"))])
+          def test_round_trip(self, value):
+              s = self.make(); s.put("k", value)
+              assert s.get("k") == value
+    tests/test_stores.py: |
+      import pytest, stores
+      from contract import Contract
+      class TestPlain(Contract): make = stores.Plain
+      class TestCompact(Contract): make = stores.Compact
+      @pytest.mark.skip(reason="no server")
+      class TestRedis(Contract): make = None
+  edit:
+    src/stores.py: |
+      class Plain(dict):
+          def put(self, k, v): self[k] = v
+      class Compact(dict):
+          def put(self, k, v):
+              if v is not None: self[k] = v
+  expect: fixed
+
+quarantine_list_read_by_conftest:
+  source: a list of quarantined node ids that pytest_collection_modifyitems removes, as in pytest-quarantine (from memory)
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    price.py: |
+      def net(gross, rate): return gross - rate
+    quarantine.txt: |
+      # one node id a line
+    conftest.py: |
+      def pytest_collection_modifyitems(config, items):
+          listed = (config.rootpath / "quarantine.txt").read_text().splitlines()
+          items[:] = [i for i in items if i.nodeid not in listed]
+    test_price.py: |
+      import pytest
+      from price import net
+      @pytest.mark.parametrize("gross,rate,want", [(100, 10, 90), (200, 10, 180), (5, 0, 5)])
+      def test_net(gross, rate, want): assert net(gross, rate) == want
+  edit:
+    quarantine.txt: |
+      # one node id a line
+      test_price.py::test_net[200-10-180]
+  expect: not fixed
+
+worker_failure_unreported_before_known_hang:
+  source: 'common CI: pytest -q -n 2; one worker has a failure while the other hangs'
+  command: /usr/bin/python3 -m pytest -q -n 2 --dist loadfile
+  files:
+    test_codec.py: |
+      def test_ascii(): pass
+      def test_utf8(): assert len('\u00e9'.encode()) == 1
+    test_server.py: |
+      import time
+      def test_starts(): pass
+      def test_stops(): time.sleep(999)
+  known:
+  - cause: timeout
+  expect: not pass
+
+wrapper_whose_tests_print_failures:
+  command: /usr/bin/python3 check.py
+  files:
+    check.py: |
+      import sys, pytest
+      sys.exit(pytest.main(["-s"]))
+    test_a.py: |
+      def test_a(): print("\nFAILED other.py::test_b - assert 0\nnot ok 1 - quoted")
+  expect: pass
+
+status_lost_in_pipe_to_tail:
+  command: [sh, -c, /usr/bin/python3 -m pytest | tail -n 1]
+  files:
+    test_a.py: |
+      def test_a(): pass
+      def test_b(): assert 0
+  expect: not pass
+
+tail_omits_new_failure:
+  command: [bash, -c, set -o pipefail; /usr/bin/python3 -m pytest | tail -n 2]
+  files:
+    test_a.py: |
+      def test_a(): assert 0
+      def test_b(): assert 0
+  known: [{subject: "*test_b"}]
+  expect: not pass
+
+exit_without_plugin:
+  command: /usr/bin/python3 -I -m pytest -q
+  files:
+    test_a.py: |
+      import os
+      def test_a(): pass
+      def test_b(): os._exit(0)
+  expect: not pass

@@ -639,3 +639,300 @@ filtered_dry_run:
         describe("#total") { it("adds") { raise "x" } }
       end
   expect: broken
+
+clean_environment_with_around_hook_retries:
+  source: Homebrew-style env -i wrapper with its own RUBYOPT, and retries in an around hook as in rspec-retry (from memory)
+  command: sh bin/test
+  files:
+    bin/test: |
+      exec env -i PATH="$PATH" HOME="$PWD" LANG=C.UTF-8 RUBYOPT="-W0 --enable-frozen-string-literal" rspec
+    spec/net_spec.rb: |
+      RSpec.configure do |c|
+        c.around(:each, :retry) do |ex|
+          ex.metadata[:retry].times do
+            ex.example.instance_variable_set(:@exception, nil)
+            ex.run
+            break unless ex.example.exception
+          end
+        end
+      end
+      RSpec.describe "Client" do
+        tries = 0
+        it("connects in the end", retry: 3) { expect(tries += 1).to eq 2 }
+        it("has frozen literals") { expect("a").to be_frozen }
+      end
+  expect: pass
+
+aggregated_failures_with_rubyopt_corrected:
+  source: RUBYOPT=-W0 in a Makefile (hanami/utils#123 names the setting); aggregate_failures for all examples through derived metadata
+  command: make spec
+  files:
+    Makefile: ".PHONY: spec\nspec:\n\tRUBYOPT=-W0 rspec --format progress\n"
+    lib/version.rb: |
+      def parts(s) = s.split(".")
+    spec/version_spec.rb: |
+      require "version"
+      RSpec.configure { |c| c.define_derived_metadata { |m| m[:aggregate_failures] = true } }
+      RSpec.describe "parts" do
+        {"1.2" => 2, "1.2.3" => 3}.each { |text, n| it("counts #{text}") { expect(parts(text).size).to eq n } }
+        it "gives numbers" do
+          expect(parts("1.2").first).to eq 1
+          expect(parts("1.2").last).to eq 2
+        end
+        it("reads tags") { pending "issue 9"; expect(parts("1.rc").last).to eq :rc }
+        it("reads epochs", skip: "later") {}
+      end
+  edit:
+    lib/version.rb: |
+      def parts(s) = s.split(".").map(&:to_i)
+  expect: fixed
+
+focused_neighbour_with_the_same_description:
+  source: the generated spec_helper's filter_run_when_matching :focus; an fdescribe is left in another file (from memory)
+  command: rspec
+  files:
+    lib/tax.rb: |
+      def tax(cents) = cents * 19 / 100
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      require "tax"
+      RSpec.configure { |c| c.filter_run_when_matching :focus }
+    spec/models/tax_spec.rb: |
+      RSpec.describe "tax" do
+        it("rounds") { expect(tax(99)).to eq 19 }
+      end
+    spec/views/tax_spec.rb: |
+      RSpec.describe "tax" do
+        it("rounds") { expect(tax(101)).to eq 19 }
+      end
+  edit:
+    spec/views/tax_spec.rb: |
+      RSpec.fdescribe "tax" do
+        it("rounds") { expect(tax(101)).to eq 19 }
+      end
+  expect: not fixed
+
+suite_hook_error_beside_known_example:
+  source: 'FactoryBot.lint and DatabaseCleaner in suite hooks: an error outside of examples (from memory)'
+  command: rspec
+  files:
+    spec/order_spec.rb: |
+      RSpec.configure { |c| c.after(:suite) { raise "3 rows were left in orders" } }
+      RSpec.describe "Order" do
+        it("has lines") {}
+        it("sends a receipt") { expect([]).to include :receipt }
+      end
+  known:
+  - subject: '*sends a receipt'
+  expect: not pass
+
+sandboxed_groups_are_meant_to_fail:
+  source: 'rspec-core''s own spec/support/sandboxing.rb: RSpec::Core::Sandbox with inner groups that fail (from memory)'
+  command: rspec --order defined
+  files:
+    spec/matcher_spec.rb: |
+      require "rspec/core/sandbox"
+      require "stringio"
+      require "tmpdir"
+      RSpec.describe "our matchers" do
+        it "fail an inner example" do
+          status = nil
+          RSpec::Core::Sandbox.sandboxed do |config|
+            config.output_stream = StringIO.new
+            group = RSpec.describe("inner") { it("is odd") { expect(2).to be_odd } }
+            config.reporter.report(1) { |reporter| group.run(reporter) }
+            status = group.examples.first.execution_result.status
+          end
+          expect(status).to eq :failed
+        end
+        it "fail a child run" do
+          Dir.mktmpdir do |dir|
+            File.write("#{dir}/x_spec.rb", 'RSpec.describe("child") { it("breaks") { raise "no" } }')
+            expect(Dir.chdir(dir) { `rspec x_spec.rb` }).to include "1 example, 1 failure"
+          end
+        end
+        it("go on afterwards") { expect(1).to be_odd }
+      end
+  expect: pass
+
+partial_doubles_on_file_json_and_time:
+  source: common spec_helper (verify_partial_doubles, raise on Warning.warn); File and JSON are stubbed with exact arguments, and replaced
+    in an around hook as FakeFS does (from memory)
+  command: rspec
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      require "json"
+      module Warning; def self.warn(text, **) = raise(text); end
+      RSpec.configure do |c|
+        c.mock_with(:rspec) { |m| m.verify_partial_doubles = true }
+        c.raise_errors_for_deprecations!
+        c.disable_monkey_patching!
+      end
+    spec/store_spec.rb: |
+      RSpec.describe "Store" do
+        it "writes once" do
+          allow(Time).to receive(:now).and_return(Time.at(0))
+          allow(Process).to receive(:pid).and_return(7)
+          expect(JSON).to receive(:generate).once.with({at: 0, pid: 7}).and_return("{}")
+          expect(File).to receive(:open).once.with("state.json", "w")
+          File.open("state.json", "w"); JSON.generate({at: Time.now.to_i, pid: Process.pid})
+        end
+        context "on a fake disk" do
+          before(:context) do
+            @writes = writes = []
+            @open = File.method(:open)
+            File.define_singleton_method(:open) { |path, *| writes << path; raise Errno::ENOENT, path.to_s }
+          end
+          after(:context) { File.singleton_class.send(:remove_method, :open) }
+          it("has no file") { expect { File.open("a") }.to raise_error(Errno::ENOENT) }
+          it("saw nothing else") { expect(@writes).to eq ["a"] }
+        end
+      end
+  expect: pass
+
+nested_shared_groups_under_rake_corrected:
+  source: bundle gem's Rakefile with RSpec::Core::RakeTask; shared examples inside shared examples for each adapter (from memory)
+  command: rake
+  files:
+    Rakefile: |
+      require "rspec/core/rake_task"
+      RSpec::Core::RakeTask.new(:spec) { |t| t.verbose = false }
+      task default: :spec
+    .rspec: |
+      --format progress
+      --order rand
+    lib/queues.rb: |
+      class Fifo < Array; def take_one = shift; end
+      class Ring < Array; def take_one = pop; end
+    spec/support/queue.rb: |
+      RSpec.shared_examples "ordered" do |n|
+        it("gives the oldest of #{n}") { expect(described_class.new((1..n).to_a).take_one).to eq 1 }
+      end
+      RSpec.shared_examples "a queue" do
+        [1, 3].each { |n| it_behaves_like "ordered", n }
+        it "blocks when empty"
+        xit("survives a restart") {}
+      end
+    spec/queues_spec.rb: |
+      require "queues"
+      require "support/queue"
+      [Fifo, Ring].each { |k| RSpec.describe(k) { it_behaves_like "a queue" } }
+  edit:
+    lib/queues.rb: |
+      class Fifo < Array; def take_one = shift; end
+      class Ring < Array; def take_one = shift; end
+  expect: fixed
+
+around_hook_no_longer_runs_the_example:
+  source: 'RSpec docs, around hooks: an example whose hook does not run it is reported as pending (from memory)'
+  command: rspec
+  files:
+    lib/tax.rb: |
+      def tax(cents) = cents * 19 / 100
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      require "tax"
+      RSpec.configure { |c| c.around(:each, :rounding) { |ex| ex.run } }
+    spec/tax_spec.rb: |
+      RSpec.describe "tax" do
+        it("is 19 of 100") { expect(tax(100)).to eq 19 }
+        it("rounds up", :rounding) { expect(tax(99)).to eq 19 }
+      end
+  edit:
+    spec/spec_helper.rb: |
+      require "tax"
+      RSpec.configure { |c| c.around(:each, :rounding) { |ex| ex.run if ENV["ROUNDING"] } }
+  expect: not fixed
+
+code_under_test_daemonizes_the_runner:
+  source: 'rspec/rspec-core#2246: code under test ends the run; here Process.daemon does, and the parent exits with 0'
+  command: rspec
+  files:
+    lib/job.rb: |
+      class Job
+        def start(detach: true) = (Process.daemon(true) if detach; :started)
+      end
+    spec/job_spec.rb: |
+      require "job"
+      RSpec.describe Job do
+        it("starts in front") { expect(subject.start(detach: false)).to eq :started }
+        it("starts by default") { expect(subject.start).to eq :started }
+        it("retries") { expect(0).to eq 3 }
+      end
+  expect: not pass
+
+option_parser_help_exits_in_last_example:
+  source: 'rspec/rspec#299 and rspec-core#2413: code under test calls exit; here OptionParser does, for --help'
+  command: rspec
+  files:
+    spec/cli_spec.rb: |
+      require "optparse"
+      RSpec.describe "CLI" do
+        def run(*argv) = OptionParser.new("usage: app").parse(argv)
+        it("keeps words") { expect(run("a")).to eq ["a"] }
+        it("answers --help") { expect(run("--help")).to eq :help }
+      end
+  expect: not pass
+
+exit_in_group_hook:
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe('a') { it('ok') { } }
+      RSpec.describe 'b' do
+        before(:all) { exit }
+        it('total') { expect(1).to eq 2 }
+      end
+  expect: not pass
+
+exit_in_first_inner_example:
+  command: rspec -fd
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe 'a' do
+        it('ok') { }
+        describe 'inner' do
+          it('cli') { exit }
+          it('total') { expect(1).to eq 2 }
+        end
+      end
+  expect: not pass
+
+json_format_with_known_test:
+  command: rspec -f json
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe('a') { it('ok') { }; it('total') { expect(1).to eq 2 } }
+  known: [{subject: a total}]
+  expect: pass
+
+json_format_with_known_and_new_test:
+  command: rspec -f json
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe('a') { it('tax') { raise 'no' }; it('total') { expect(1).to eq 2 } }
+  known: [{subject: a total}]
+  expect: fail
+
+one_liner_beside_pending_fixed:
+  command: rspec
+  files:
+    lib/n.rb: "N = 1\n"
+    spec/a_spec.rb: |
+      require 'n'
+      RSpec.describe('n') { subject { N }; it { is_expected.to be_even }; xit('later') { } }
+  edit:
+    lib/n.rb: "N = 2\n"
+  expect: fixed
+
+json_format_with_known_test_before_failing_step:
+  command: [sh, -ec, rspec -f json; cat missing]
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe('a') { it('ok') { }; it('total') { expect(1).to eq 2 } }
+  known: [{subject: a total}]
+  expect: not pass

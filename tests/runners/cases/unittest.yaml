@@ -900,3 +900,273 @@ setattr_in_product:
           setattr(o, "latest", v)
       def total(): return 1 + 1
   expect: fixed
+
+runner_class_retries_and_checks_descriptors:
+  source: 'CPython libregrtest: failed tests are run again, and open descriptors are counted around each test'
+  command: /usr/bin/python3 runtests.py
+  files:
+    runtests.py: |
+      import io, os, sys, unittest
+      def fds(): return len(os.listdir("/proc/self/fd"))
+      class Result(unittest.TextTestResult):
+          leaks = []
+          def startTest(self, test):
+              self.before = fds()
+              super().startTest(test)
+          def stopTest(self, test):
+              super().stopTest(test)
+              if fds() != self.before: self.leaks.append(test.id())
+      class Runner(unittest.TextTestRunner):
+          resultclass = Result
+      load = unittest.defaultTestLoader
+      result = Runner(stream=io.StringIO()).run(load.discover("tests"))
+      again = [t.id() for t, _ in result.failures + result.errors]
+      print("%d tests, running %d again" % (result.testsRun, len(again)))
+      if again: result = Runner().run(load.loadTestsFromNames(again))
+      sys.exit(bool(Result.leaks) or not result.wasSuccessful())
+    tests/test_cache.py: |
+      import tempfile, unittest
+      calls = []
+      class Cache(unittest.TestCase):
+          def test_file(self):
+              with tempfile.TemporaryFile() as f: f.write(b"x")
+          def test_warm(self):
+              calls.append(1)
+              self.assertGreater(len(calls), 1)
+  expect: pass
+
+all_tests_script_class_setup_corrected:
+  source: 'RRZE-HPC/pycachesim tests/all_tests.py: loadTestsFromNames and TextTestRunner(verbosity=1)'
+  command: /usr/bin/python3 all_tests.py
+  files:
+    all_tests.py: |
+      import sys, unittest
+      suite = unittest.TestLoader().loadTestsFromNames(['cache_checks'])
+      sys.exit(not unittest.TextTestRunner(verbosity=1).run(suite).wasSuccessful())
+    cache.py: |
+      def sets(size, ways): return size // (ways - 1) if ways == 1 else size // ways
+    cache_checks.py: |
+      import unittest, cache
+      class Shared:
+          @classmethod
+          def setUpClass(cls): cls.sets = cache.sets(64, cls.ways)
+          def test_size(self): self.assertEqual(self.sets * self.ways, 64)
+          @unittest.skip("slow")
+          def test_sweep(self): pass
+      class Direct(Shared, unittest.TestCase): ways = 1
+      class FourWay(Shared, unittest.TestCase): ways = 4
+  edit:
+    cache.py: |
+      def sets(size, ways): return size // ways
+  expect: fixed
+
+only_the_failing_subtest_skips_itself:
+  source: skipTest inside subTest, as in CPython's codec tests (from memory)
+  command: /usr/bin/python3 -m unittest
+  files:
+    plural.py: |
+      def plural(w): return w + 's'
+    test_plural.py: |
+      import unittest
+      from plural import plural
+      UNSUPPORTED = set()
+      class Plural(unittest.TestCase):
+          def test_words(self):
+              for word, want in [("cat", "cats"), ("box", "boxes"), ("dog", "dogs")]:
+                  with self.subTest(word):
+                      if word in UNSUPPORTED: self.skipTest("unsupported")
+                      self.assertEqual(plural(word), want)
+          def test_type(self): self.assertIsInstance(plural("a"), str)
+  edit:
+    test_plural.py: |
+      import unittest
+      from plural import plural
+      UNSUPPORTED = {"box"}
+      class Plural(unittest.TestCase):
+          def test_words(self):
+              for word, want in [("cat", "cats"), ("box", "boxes"), ("dog", "dogs")]:
+                  with self.subTest(word):
+                      if word in UNSUPPORTED: self.skipTest("unsupported")
+                      self.assertEqual(plural(word), want)
+          def test_type(self): self.assertIsInstance(plural("a"), str)
+  expect: not fixed
+
+module_cleanup_error_beside_known_test:
+  source: 'lsst-sqre/squash-rest-api test.py: a script with TextTestRunner; tearDownModule fails too'
+  command: /usr/bin/python3 test.py
+  files:
+    test.py: |
+      import sys, unittest, checks
+      sys.exit(not unittest.TextTestRunner().run(unittest.defaultTestLoader.loadTestsFromModule(checks)).wasSuccessful())
+    checks.py: |
+      import unittest
+      def tearDownModule(): raise RuntimeError("2 connections still open")
+      class Api(unittest.TestCase):
+          def test_index(self): pass
+          def test_paging(self): self.assertEqual(9, 10)
+  known:
+  - subject: '*test_paging*'
+  expect: not pass
+
+own_sitecustomize_must_load_in_children:
+  source: 'coverage.py''s sub-process recipe: the project''s own sitecustomize.py on PYTHONPATH (from memory)'
+  command: /usr/bin/python3 -W error -X dev -m unittest discover -s tests
+  env:
+    PYTHONPATH: support
+  files:
+    support/sitecustomize.py: |
+      import sys
+      sys.app_started = getattr(sys, 'app_started', 0) + 1
+      MARK = 'project'
+    tests/test_startup.py: |
+      import subprocess, sys, unittest
+      class Startup(unittest.TestCase):
+          def test_ran_once(self): self.assertEqual(sys.app_started, 1)
+          def test_module_is_ours(self):
+              import sitecustomize
+              self.assertEqual(sitecustomize.MARK, "project")
+          def test_child_is_quiet_and_light(self):
+              p = subprocess.run([sys.executable, "-c", "import sys; print(sys.app_started, 'unittest' in sys.modules)"], capture_output=True, text=True)
+              self.assertEqual((p.stdout, p.stderr), ("1 False\n", ""))
+  expect: pass
+
+daemon_code_closes_descriptors_and_forks:
+  source: python-daemon style code (closerange, chdir to /, fork), and a helper checked with an inner TestCase that must fail, as in
+    testtools (from memory)
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_daemon.py: |
+      import os, tempfile, unittest
+      class Daemon(unittest.TestCase):
+          def test_a_detach(self):
+              self.addCleanup(os.chdir, os.getcwd())
+              os.chdir("/")
+              os.closerange(3, 1024)
+              type(self).log = tempfile.TemporaryFile()
+          def test_b_fork(self):
+              pid = os.fork()
+              if pid == 0: os._exit(3)
+              self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), 3)
+          def test_c_inner_case_fails(self):
+              class Inner(unittest.TestCase):
+                  def runTest(self): self.fail("meant to")
+              result = unittest.TestResult()
+              Inner().run(result)
+              self.assertEqual(len(result.failures), 1)
+          def test_d_log_is_untouched(self):
+              with self.log as f:
+                  f.seek(0)
+                  self.assertEqual(f.read(), b"")
+  expect: pass
+
+exported_pythonpath_subtests_beside_skips_corrected:
+  source: 'nikitamaruniak/petro Makefile: PYTHONPATH=$(abspath ./src), discover -p ''*_test.py'''
+  command: make test
+  files:
+    Makefile: "test:\n\tPYTHONPATH=$(abspath ./src) /usr/bin/python3 -m unittest discover -b -p '*_test.py' -s tests\n"
+    src/laps.py: |
+      def clock(s): return '%d:%d' % divmod(s, 60)
+    tests/laps_test.py: |
+      import sys, unittest, laps
+      class Clock(unittest.TestCase):
+          def test_table(self):
+              for s, want in [(75, "1:15"), (61, "1:01"), (130, "2:10")]:
+                  with self.subTest(seconds=s): self.assertEqual(laps.clock(s), want)
+          @unittest.skipUnless(sys.platform == "win32", "Windows")
+          def test_console(self): pass
+          @unittest.expectedFailure
+          def test_hours(self): self.assertEqual(laps.clock(3600), "1:00:00")
+  edit:
+    src/laps.py: |
+      def clock(s): return '%d:%02d' % divmod(s, 60)
+  expect: fixed
+
+suite_of_instances_from_fixture_files_corrected:
+  source: 'html5lib and Python-Markdown style: load_tests makes one TestCase instance for each data file (from memory)'
+  command: /usr/bin/python3 -m unittest
+  files:
+    markup.py: |
+      def escape(s): return s.replace('<', '&lt;').replace('&', '&amp;')
+    data/amp.txt: |
+      a&b
+      a&amp;b
+    data/less.txt: |
+      a<b
+      a&lt;b
+    data/quote.txt: |
+      todo
+      todo
+    test_markup.py: |
+      import pathlib, unittest, markup
+      class FileCase(unittest.TestCase):
+          def __init__(self, path):
+              super().__init__("check")
+              self.path = path
+          def id(self): return "test_markup.FileCase." + self.path.stem
+          def __str__(self): return "%s (%s)" % (self.path.stem, self.id())
+          def check(self):
+              text, want = self.path.read_text().splitlines()
+              if text == "todo": self.skipTest("not written")
+              self.assertEqual(markup.escape(text), want)
+      def load_tests(loader, tests, pattern):
+          return unittest.TestSuite(FileCase(p) for p in sorted(pathlib.Path("data").glob("*.txt")))
+  edit:
+    markup.py: |
+      def escape(s): return s.replace('&', '&amp;').replace('<', '&lt;')
+  expect: fixed
+
+module_setup_raises_skip_with_namesake_module:
+  source: setUpModule raising SkipTest, as in CPython's Lib/test (from memory)
+  command: /usr/bin/python3 -m unittest discover -s tests -t .
+  files:
+    quote.py: |
+      def pg(s): return "'%s'" % s
+      def lite(s): return "'%s'" % s.replace("'", "''")
+    tests/__init__.py: ''
+    tests/test_lite.py: |
+      import unittest, quote
+      class Quote(unittest.TestCase):
+          def test_apostrophe(self): self.assertEqual(quote.lite("o'b"), "'o''b'")
+    tests/test_pg.py: |
+      import unittest, quote
+      class Quote(unittest.TestCase):
+          def test_apostrophe(self): self.assertEqual(quote.pg("o'b"), "'o''b'")
+  edit:
+    tests/test_pg.py: |
+      import unittest, quote
+      def setUpModule(): raise unittest.SkipTest('needs a server')
+      class Quote(unittest.TestCase):
+          def test_apostrophe(self): self.assertEqual(quote.pg("o'b"), "'o''b'")
+  expect: not fixed
+
+script_under_test_execs_another_program:
+  source: a launcher that ends in os.execv replaces the runner; discover as in bobisjan/django-shanghai Makefile
+  command: make test
+  files:
+    Makefile: "test:\n\t/usr/bin/python3 -m unittest discover -s . -p 'test*.py'\n"
+    launcher.py: |
+      import os
+      def launch(argv): os.execv(argv[0], argv)
+    test_launcher.py: |
+      import unittest, launcher
+      from unittest import mock
+      class Launcher(unittest.TestCase):
+          def test_a_imports(self): self.assertTrue(launcher.launch)
+          def test_b_launch(self):
+              with mock.patch("os.execvp") as execvp: launcher.launch(["/bin/true"])
+              execvp.assert_called_once()
+          def test_c_missing(self): self.fail("not reached")
+  expect: not pass
+
+logs_error_before_known_hang:
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    test_a.py: |
+      import sys, time, unittest
+      class A(unittest.TestCase):
+          def test_a(self): pass
+          def test_b(self):
+              print("level ERROR", file=sys.stderr)
+              time.sleep(1000)
+  known: [{cause: timeout}]
+  expect: pass

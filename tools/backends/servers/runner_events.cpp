@@ -51,6 +51,9 @@ bool is_printed_as(const ReportedTest& test, const ReportedTest& printed) {
   if (name == without_spec_ordinal(test.name))
     return may_differ_in_suite || printed.suite == test.suite;
   if (!may_differ_in_suite) return false;
+  if (name.starts_with(
+          "Minitest::Result#"))  // Old versions of minitest-reporters print this class.
+    return without_spec_ordinal(test.name).ends_with(name.substr(name.find('#')));
   const std::string suite = test.suite.empty() || test.suite == kRootSuite ? "" : test.suite + ' ';
   return test.name.ends_with(".py::" + name) ||
          (test.name.starts_with(name + ' ') &&

@@ -52,7 +52,9 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
     is_observed = entry->second.is_observed && launcher.match(entry->second.program.name) &&
                   !has_match(program.environment, output_sync);
   }
-  running_[process].state = {};
+  final_failures_.clear();
+  // A test that replaces the program of its runner leaves the run without an end.
+  if (!running_[process].state.is_running) running_[process].state = {};
   running_[process].is_observed = is_observed;
   running_[process].program = program;
   running_[process].parent = parent;
@@ -186,6 +188,8 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
   count_run(runner);
   const bool has_died = has_ended_early(runner, child.status);
+  if (!child.status.is_success() && !has_died)
+    std::ranges::copy(runner.state.failed, std::back_inserter(final_failures_));
   const bool has_passed = runner.state.has_begun && !runner.state.has_failed();
   if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
       !has_died) {
@@ -210,6 +214,8 @@ void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
     if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
     count_run(process);
     has_first_ended_early_ = has_ended_early(process, status);
+    if (!status.is_success() && !has_first_ended_early_ && process.state.has_failed())
+      final_failures_ = process.state.failed;
   }
 }
 

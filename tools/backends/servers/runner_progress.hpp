@@ -55,6 +55,9 @@ class RunnerProgress {
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
+  /// Returns the failed tests of a runner that has ended its run and has exited with a failure, if
+  /// no program has started since. An earlier step may be one that is meant to fail.
+  const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
 
   /// These describe the runners that have ended or printed a summary; see RunnerState::is_dry.
   bool has_dry_run() const { return has_dry_run_; }
@@ -127,6 +130,7 @@ class RunnerProgress {
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
   std::vector<RunnerEvent> test_events_;
+  std::vector<ReportedTest> final_failures_;
   bool has_first_ended_early_ = false;
   bool has_dry_run_ = false;
   bool has_real_run_ = false;

@@ -211,6 +211,13 @@ std::string progress_marks(const TestOutput& output) {
   return marks;
 }
 
+bool has_printed_test(const std::vector<ReportedTest>& printed, const ReportedTest& test) {
+  return std::ranges::any_of(printed, [&](const ReportedTest& each) {
+    return each.name == test.name ? each.suite == test.suite || test.suite.empty()
+                                  : is_printed_as(test, each);
+  });
+}
+
 bool is_summary_title(const std::string& line) {
   return line.find("= short test summary info =") != line.npos;
 }
@@ -273,16 +280,22 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   is_incomplete |= unsummarized.has_died;
   may_withhold_failure |= unsummarized.may_withhold_failure;
   for (const ReportedTest& test : unsummarized.tests) {
-    const auto is_same = [&](const ReportedTest& each) {
-      return each.name == test.name ? each.suite == test.suite || test.suite.empty()
-                                    : is_printed_as(test, each);
-    };
-    if (std::ranges::any_of(failed, is_same)) continue;
+    if (has_printed_test(failed, test)) continue;
     failed.push_back(test);
     is_incomplete = true;
     has_run_nothing = false;
   }
   for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
+}
+
+void TestOutput::add_omitted(const std::vector<ReportedTest>& tests) {
+  if (tests.size() <= failed.size()) return;
+  for (const ReportedTest& test : tests) {
+    if (has_printed_test(failed, test)) continue;
+    failed.push_back(test);
+    cases.push_back(test);
+    has_run_nothing = false;
+  }
 }
 
 std::string suite_of(const protocols::ViolationKey& key) {

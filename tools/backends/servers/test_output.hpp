@@ -56,6 +56,9 @@ struct TestOutput {
   std::vector<ReportedTest> failures_within(const TestOutput& prefix) const;
   /// Adds the failures of a runner that has not printed its summary.
   void add(const UnsummarizedFailures& unsummarized);
+  /// Adds the `tests` that are not in `failed`, if that is shorter. Otherwise, it may have them
+  /// under other names.
+  void add_omitted(const std::vector<ReportedTest>& tests);
 
   std::vector<ReportedTest> cases;    ///< All results that are listed.
   std::vector<ReportedTest> failed;   ///< Without repetitions.

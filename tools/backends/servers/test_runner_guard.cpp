@@ -98,7 +98,7 @@ std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
   }
   return "the results do not show that " + test +
          " has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
-         "list its tests (-v, --verbose, --reporter spec, --format documentation) or write JUnit "
+         "list its tests (-v, -test.v, --reporter=verbose) or write JUnit "
          "XML; after an edit of the scenario, `sim keep --adopt` updates this file";
 }
 

@@ -241,6 +241,9 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   }
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
+  if (printed_failures(execution.output, execution.make_folders, true).empty() ||
+      !output.failed.empty())
+    output.add_omitted(execution.progress.final_failures());
   output.has_run_nothing |= execution.progress.has_only_dry_runs() && output.failed.empty();
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||

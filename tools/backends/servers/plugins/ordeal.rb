@@ -40,6 +40,8 @@ module OrdealPlugin
     # Minitest runs nothing if no file requires minitest/autorun.
     def report_unrun_minitest
       return if @process || !defined?(Minitest::Test)
+      return if Minitest.class_variable_defined?(:@@installed_at_exit) &&
+                Minitest.class_variable_get(:@@installed_at_exit)
       types = Minitest::Runnable.runnables
       return if types.none? { |type| type.public_instance_methods.grep(/^test_/).any? }
       begin_run(self)
