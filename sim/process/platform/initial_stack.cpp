@@ -1,6 +1,7 @@
 #include "sim/process/platform/initial_stack.hpp"
 
 #include <elf.h>
+#include <sys/syscall.h>
 
 #include <algorithm>
 
@@ -26,6 +27,17 @@ Address find_auxiliary_vector(Tracee& tracee) {
   return at + sizeof(Address);
 }
 
+// The vectors of some 16,000 arguments use up the kernel's reserve. The stack grows only on an
+// access by the thread itself, which a system call makes here.
+void write_to_stack(Tracee& tracee, Address address, std::string_view bytes) {
+  try {
+    tracee.write(address, bytes);
+  } catch (const BadAddress&) {
+    tracee.execute(SYS_rt_sigpending, {address, sizeof(SignalSet)});
+    tracee.write(address, bytes);
+  }
+}
+
 // The new strings take the place of the end of the old vectors.
 void set_initial_variables(Tracee& tracee, const std::vector<std::string>& variables) {
   if (variables.empty()) return;
@@ -46,12 +58,13 @@ void set_initial_variables(Tracee& tracee, const std::vector<std::string>& varia
   const std::vector<Address> rest = read_words(tracee, last_null, end);
   for (const std::string& variable : variables) {
     words.push_back(end -= variable.size() + 1);
-    tracee.write(end, {variable.c_str(), variable.size() + 1});
+    write_to_stack(tracee, end, {variable.c_str(), variable.size() + 1});
   }
   words.insert(words.end(), rest.begin(), rest.end());
   const std::size_t size = words.size() * sizeof(Address);
-  tracee.registers().rsp = (end - size) & ~Address{15};
-  tracee.write(tracee.registers().rsp, {reinterpret_cast<const char*>(words.data()), size});
+  const Address stack = (end - size) & ~Address{15};
+  write_to_stack(tracee, stack, {reinterpret_cast<const char*>(words.data()), size});
+  tracee.registers().rsp = stack;
   tracee.store_registers();
 }
 

@@ -4,6 +4,7 @@
 // vector. Source: System V ABI for x86-64, "Process Initialization".
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/process/platform/tracee.hpp"
@@ -12,6 +13,9 @@ namespace ordeal::sim::process {
 
 /// Returns the address of the auxiliary vector.
 Address find_auxiliary_vector(Tracee& tracee);
+
+/// Writes `bytes` at `address`, which may be below the part of the stack that is mapped so far.
+void write_to_stack(Tracee& tracee, Address address, std::string_view bytes);
 
 /// Adds `variables`, each "NAME=value", to the environment, and removes others with their names.
 /// Moves the stack pointer down to make room.

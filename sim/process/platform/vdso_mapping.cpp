@@ -27,7 +27,7 @@ std::string rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_b
 
 void map_clock(Tracee& tracee) {
   const Address path = tracee.registers().rsp - 512;
-  tracee.write(path, std::string(kClockFile) + '\0');
+  write_to_stack(tracee, path, std::string(kClockFile) + '\0');
   const auto file = static_cast<std::uint64_t>(tracee.execute(SYS_open, {path, O_RDWR}));
   const Result mapped =
       tracee.execute(SYS_mmap, {kClockAddress, kClockFileBytes, PROT_READ | PROT_WRITE | PROT_EXEC,

@@ -140,14 +140,15 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-// Returns RegressionGuard::tests. A script that stops at the failure goes on once that is known, as
-// it will after the fix, and may then run further tests with the same name.
-std::uint64_t count_guarded_tests(Scenario regression, const FailureKey& key,
-                                  const RunResult& result) {
-  if (result.cluster.guarded_tests == 0) return 1;
+// Sets RegressionGuard::tests and `test_file`. A script that stops at the failure goes on once that
+// is known, as it will after the fix, and may then run further tests with the same name.
+void record_guarded_test(Scenario regression, const FailureKey& key, const RunResult& result,
+                         RegressionGuard& guards) {
+  if (result.cluster.guarded_tests == 0) return;
   regression.known_failures.emplace_back().pattern = FailurePattern::of(key);
   const std::uint64_t count = run_and_confirm(regression).cluster.guarded_tests;
-  return count > 0 ? count : result.cluster.guarded_tests;
+  guards.tests = count > 0 ? count : result.cluster.guarded_tests;
+  guards.test_file = result.cluster.guarded_test_file;
 }
 
 }  // namespace
@@ -169,8 +170,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
-  guards.tests = count_guarded_tests(shrunk, key, result);
-  guards.test_file = result.cluster.guarded_test_file;
+  record_guarded_test(shrunk, key, result, guards);
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&
