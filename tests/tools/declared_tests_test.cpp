@@ -1,10 +1,9 @@
-// Tests the evidence that a test has run although its runner does not list it.
+// Tests the reader of the tests that JavaScript files declare.
 // tests/runners has such cases with the real runners.
 #include "tools/backends/servers/declared_tests.hpp"
 
 #include <doctest/doctest.h>
 
-#include "tools/backends/servers/test_sources.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -41,18 +40,6 @@ TEST_CASE("a declared test has the names that its runner prints") {
   for (const TestScope& scope : std::vector<TestScope>{
            {"c", "A"}, {"c", kRootSuite}, {"b.js > A > #b > c"}, {"", "B", true}})
     CHECK_FALSE_MESSAGE(script.is_in(scope), scope.name);
-}
-
-TEST_CASE("a declared test has run only if Vitest counts all declared tests") {
-  const auto has_run = [](const std::string& summary) {
-    const auto read = [](const std::string&) { return std::optional("it('a', f); it('b', f)"); };
-    return TestSources({"/p/a.js"}, visible_lines(summary), read).has_selected({"a"});
-  };
-  CHECK(has_run("  Tests  2 passed (2)"));
-  CHECK(has_run(" ✓ a.js (3 tests) 1ms\n  Tests  3 passed (3)"));
-  for (const char* summary : {"", "  2 passing (1ms)", "  Tests  1 passed (1)",
-                              " ✓ b.js (2 tests) 1ms\n  Tests  2 passed (2)"})
-    CHECK_FALSE_MESSAGE(has_run(summary), summary);
 }
 
 TEST_CASE("expected failures are noted") {

@@ -34,7 +34,7 @@ RunnerProgress progress_after(const std::string& events) {
   return progress;
 }
 
-bool declares_nothing(const TestScope&, TestEvidence) { return false; }
+std::size_t declares_nothing(const TestScope&) { return 0; }
 
 TEST_CASE("a write of another kind is not an event") {
   CHECK_FALSE(RunnerEvent::parse(""));

@@ -202,7 +202,7 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
       read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");
   CHECK(files.has_passed({"a.test.js"}));
   CHECK(files.has_passed({"b.test.js"}));
-  CHECK_FALSE(files.has_passed({"c.test.js"}, [](auto&&...) { return false; }));
+  CHECK_FALSE(files.has_passed({"c.test.js"}));
   CHECK(failed_test_names("test connection ... FAILED\n").empty());
   CHECK(failed_test_names("running 1 test\ntest pays ... FAILED\n") == "pays");
 }

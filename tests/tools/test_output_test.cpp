@@ -192,9 +192,8 @@ TEST_CASE("the subtests of unittest fail at different sites, unless they differ 
   CHECK(output.failed[1].site == "a.py:9 [banner]");
 }
 
-TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
-  CHECK(read_test_output("  Tests  2 passed (2)").has_passed({"a.js > pays"}));
-  CHECK_FALSE(read_test_output("  Tests  1 passed | 1 skipped (2)").has_passed({"a.js > pays"}));
+TEST_CASE("the text shows that a test has passed only if it lists the test") {
+  CHECK_FALSE(read_test_output("  Tests  2 passed (2)").has_passed({"a.js > pays"}));
   CHECK(read_test_output("test_pay (a.T) ... ok\nRan 1 test in 0.1s\nOK (skipped=1)")
             .has_passed({"test_pay"}));
   const TestOutput two = read_test_output(
@@ -205,7 +204,7 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
                   .has_passed(key_of_test({"test_pay", "a.T"})));
   CHECK(two.has_passed(key_of_test({"test_pay", "a.T"})));
   CHECK_FALSE(two.has_passed(key_of_test({"test_pay", "a.U"})));
-  CHECK(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));
+  CHECK_FALSE(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));
   CHECK_FALSE(read_test_output(".F\nFAIL: test_banner (a.T)\nRan 2 tests in 0.1s")
                   .has_passed({"test_pay"}));
   for (const char* summary : {"FAILED (unexpected successes=1)", "1 xpassed in 0.1s"})

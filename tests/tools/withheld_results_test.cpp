@@ -179,14 +179,12 @@ TEST_CASE("a similar test does not stand in for the guarded one") {
   CHECK(junit("tests.test_cart").has_passed({"test_cart.py::test_a"}));
   CHECK_FALSE(junit("tests.test_cart.B").has_passed({"tests/test_cart.py::A::test_a"}));
   CHECK_FALSE(read_test_output("1..1\nok 1 - keeps\n").has_passed({"keeps", "in S"}));
-  CHECK_FALSE(read_test_output("  A\n    ✓ keeps\n").has_passed({"keeps"}, [](auto&&...) {
-    return false;
-  }));
+  CHECK_FALSE(read_test_output("  A\n    ✓ keeps\n").has_passed({"keeps"}));
 }
 
 TEST_CASE("the output of a test may separate its name from its result") {
   const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
-    return read_test_output(text).has_passed(key, [](auto&&...) { return false; });
+    return read_test_output(text).has_passed(key);
   };
   const std::string test = "test_a (m.A) ... hello\n", totals = "Ran 1 test in 0.1s\nOK";
   CHECK(has_passed(test + "ok\n" + totals, {"test_a", "in m.A"}));
@@ -208,12 +206,7 @@ TEST_CASE("the output of a test may separate its name from its result") {
 TEST_CASE("the namesakes of a test include the rows of its table") {
   const auto count = [](const std::string& text, const protocols::ViolationKey& key,
                         std::size_t declared = 0) {
-    return read_test_output(text).count_namesakes(
-        key,
-        [&](auto&&, TestEvidence evidence) {
-          return evidence == TestEvidence::declared && declared > 0;
-        },
-        [&](auto&&) { return declared; });
+    return read_test_output(text).count_namesakes(key, [&](const TestScope&) { return declared; });
   };
   CHECK(count("a.py::t[row0] PASSED\na.py::u[row0] PASSED\nFAILED a.py::t[row1] - no",
               {"a.py::t[row1]"}) == 2);
@@ -228,7 +221,7 @@ TEST_CASE("the namesakes of a test include the rows of its table") {
 
 TEST_CASE("a fixture has passed only if a test that depends on it has") {
   const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
-    return read_test_output(text).has_passed(key, [](auto&&...) { return false; });
+    return read_test_output(text).has_passed(key);
   };
   for (const char* hook :
        {"\"before all\" hook in \"S\"", "\"after each\" hook: x for \"keeps\""}) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "tools/backends/servers/declared_tests.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 
@@ -110,42 +109,6 @@ bool does_node_withhold(const RunnerFacts& facts) {
           !progress.match(without_colors(facts.output)));
 }
 
-// Returns the constant titles of the outermost tests and suites in a file that uses node:test.
-std::set<std::string> outermost_node_titles(const std::string& path, const std::string& source) {
-  std::set<std::string> titles;
-  if (source.find("node:test") == source.npos) return titles;
-  for (const TestPath& test : declared_tests({{path, source}}).tests) {
-    const std::string& title = test.suites.empty() ? test.title : test.suites.front();
-    // TAP escapes `#`. The call excludes other escapes, and helpers that are named like tests.
-    static const LogPattern plain("^[A-Za-z0-9]([A-Za-z0-9 _.,:/'-]*[A-Za-z0-9])?$");
-    if (plain.match(title) &&
-        LogPattern("(test|it|describe|suite)\\([ \n]*[\"'`]" + title + "[\"'`]").match(source))
-      titles.insert(title);
-  }
-  return titles;
-}
-
-// Node.js reports only the tests of a file that end before it exits. Newer versions also omit those
-// that a filter excludes.
-bool has_node_lost_test(const RunnerFacts& facts) {
-  static const LogPattern filter("--test-(only|(name|skip)-pattern|reporter-destination)"),
-      result("(^(not )?ok [0-9]+ -|✔|✖|﹣|▶) (.*)"), nested("^ +(✔|✖|﹣|▶)"),
-      suffix("( \\([0-9.]+ms\\))?( #.*)?$");
-  std::multiset<std::string> reported;
-  for (const std::string& line : visible_lines(facts.output)) {
-    const Lines parts = result.groups(line);
-    if (!parts.empty() && !nested.match(line) && (parts[1] != "▶" || line.find("ms)") != line.npos))
-      reported.insert(suffix.replace_all(parts[3], ""));
-  }
-  if (reported.empty() || filter.match(options_of(facts.program, "NODE_OPTIONS"))) return false;
-  for (const std::string& path : facts.passed_files) {
-    for (const std::string& title : outermost_node_titles(path, contents_of(facts, {path}))) {
-      if (!reported.extract(title)) return true;
-    }
-  }
-  return false;
-}
-
 }  // namespace
 
 // The reporters `spec` and `list` number the failures, and `dot` prints `!`.
@@ -197,7 +160,6 @@ const RunnerSpec& vitest_spec() {
 const RunnerSpec& node_spec() {
   static const RunnerSpec spec{.mark = LogPattern("^X$"),
                                .summary = LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
-                               .has_lost_test = has_node_lost_test,
                                .withholds_results = does_node_withhold,
                                .read = read_tap};
   return spec;

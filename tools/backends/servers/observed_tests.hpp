@@ -15,7 +15,7 @@ class ObservedTests {
  public:
   /// `key` is the key_of_test() of the guarded failure. `events` must outlive this object.
   ObservedTests(const std::vector<RunnerEvent>& events, const protocols::ViolationKey& key,
-                TestFinder find);
+                TestCounter declared);
 
   /// Returns true if every test with the key has passed, or a test that depends on the fixture with
   /// that key. Returns nullopt if no event concerns such a test. `output` is that of the command.
@@ -30,7 +30,7 @@ class ObservedTests {
 
   const std::vector<RunnerEvent>& events_;
   TestScope own_;
-  TestFinder find_;
+  TestCounter declared_;
 };
 
 }  // namespace ordeal::tools

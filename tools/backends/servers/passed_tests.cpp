@@ -16,12 +16,6 @@ namespace {
 using Lines = std::vector<std::string>;
 constexpr auto kPassed = ReportedTest::Result::passed, kSkipped = ReportedTest::Result::skipped;
 
-// Returns true if the summary of Vitest counts a test that has not run.
-bool has_skips(const Lines& lines) {
-  static const LogPattern skips("[1-9][0-9]* (skipped|todo)");
-  return has_match(lines, skips);
-}
-
 // Returns the tests that the verbose text of a runner lists as passed, and the skipped ones of
 // pytest.
 std::vector<ReportedTest> results_in_text(const Lines& lines) {
@@ -66,10 +60,10 @@ bool is_run_go_subtest(const ReportedTest& test, const std::string& parent) {
 // Returns nullopt if `cases` has no test of `scope`. A report names the failure to load a file
 // after the suite of its tests.
 std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
-                                        const TestScope& scope, const TestFinder& find) {
+                                        const TestScope& scope, const TestCounter& declared) {
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
-    if (is_in_scope(test, scope, find) ||
+    if (is_in_scope(test, scope, declared) ||
         (!scope.is_nested && (scope.name == test.suite || is_run_go_subtest(test, scope.name))))
       results.insert(test.result);
   }
@@ -77,39 +71,32 @@ std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
   return scope.name.empty() ? results.contains(kPassed) : results == std::set{kPassed};
 }
 
-// Returns whether the output lists a test of `scope` as passed, or nullopt if it does not say.
-std::optional<bool> is_listed_as_passed(const TestOutput& output, const TestScope& scope,
-                                        const TestFinder& find) {
+bool is_listed_as_passed(const TestOutput& output, const TestScope& scope,
+                         const TestCounter& declared) {
   const Lines& lines = output.lines;
-  const auto is_wanted = [&](const ReportedTest& test) { return is_in_scope(test, scope, find); };
+  const auto is_wanted = [&](const ReportedTest& test) {
+    return is_in_scope(test, scope, declared);
+  };
   if (std::ranges::any_of(output.failed, is_wanted)) return false;
-  if (const auto verdict = has_passed_in_cases(output.cases, scope, find)) return verdict;
-  if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return verdict;
+  if (const auto verdict = has_passed_in_cases(output.cases, scope, declared)) return *verdict;
+  if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return *verdict;
   // A file that cannot run is in `failed`.
   if (std::ranges::count(lines, scope.name, javascript_file) != 0) return true;
-  const std::vector<ReportedTest> results = results_in_text(lines);
-  if (results.empty()) return std::nullopt;
-  return has_passed_in_cases(results, scope, find).value_or(false);
+  return has_passed_in_cases(results_in_text(lines), scope, declared).value_or(false);
 }
 
 // Node.js names a file only if it fails, and does not list the tests by their files.
 bool has_node_file_passed(const TestOutput& output, const std::string& name,
-                          const TestFinder& find) {
+                          const TestCounter& declared) {
   static const LogPattern file("^/(.*\\.[cm]?[jt]s)$");
   const std::optional<std::string> path = file.match(name);
   bool has_pass = false;
   for (const ReportedTest& test : output.cases) {
-    if (!path || !find({test.name, *path, true}, TestEvidence::declared)) continue;
+    if (!path || declared({test.name, *path, true}) == 0) continue;
     if (test.result != kPassed) return false;
     has_pass = true;
   }
   return has_pass && output.failed.empty() && !output.is_incomplete;
-}
-
-// Vitest may run a file in several projects, and begins its names with "|PROJECT| FILE > ".
-bool has_left_project(const std::string& name, const Lines& lines) {
-  return name.starts_with('|') &&
-         std::ranges::count(lines, name.substr(0, name.find(" > ")), javascript_file) == 0;
 }
 
 }  // namespace
@@ -134,14 +121,14 @@ std::optional<TestScope> dependent_tests(const TestScope& failure) {
 }
 
 // Mocha joins the titles of suites with spaces, so the sources decide whether one is nested.
-bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestFinder& find) {
+bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestCounter& declared) {
   if (!scope.is_nested) return is_same_test(scope, test);
   if (!scope.name.empty() && scope.name != test.name) return false;
   const std::string& suite = scope.suite;
   return suite.empty() || suite == kRootSuite || suite == test.suite ||
          test.name.starts_with(suite + "::") || test.suite.starts_with(suite + '.') ||
          test.suite.starts_with(suite + " > ") ||
-         (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
+         (test.suite.starts_with(suite + ' ') && declared(scope) > 0);
 }
 
 bool TestOutput::has_ignored_body(const std::string& name) const {
@@ -150,32 +137,28 @@ bool TestOutput::has_ignored_body(const std::string& name) const {
       lines, [&](const std::string& line) { return has_word(line, name) && warning.match(line); });
 }
 
-bool TestOutput::has_passed(const protocols::ViolationKey& wanted, const TestFinder& find) const {
+bool TestOutput::has_passed(const protocols::ViolationKey& wanted,
+                            const TestCounter& declared) const {
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
   const TestScope own{wanted.subject, suite_of(wanted)};
   const std::optional<TestScope> dependents = dependent_tests(own);
-  if (has_match(lines, unexpected_pass) || has_left_project(own.name, lines) ||
-      has_ignored_body(own.name))
-    return false;
+  if (has_match(lines, unexpected_pass) || has_ignored_body(own.name)) return false;
   // The name of a test may resemble that of a file.
-  if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
+  if (dependents && is_listed_as_passed(*this, own, declared)) return true;
   if (dependents && !failed.empty()) return false;
-  if (has_node_file_passed(*this, own.name, find)) return true;
-  const TestScope scope = dependents.value_or(own);
-  if (const auto verdict = is_listed_as_passed(*this, scope, find)) return *verdict;
-  return (dependents || cases.empty()) && !is_incomplete && !has_skips(lines) &&
-         find(scope, TestEvidence::selected);
+  if (has_node_file_passed(*this, own.name, declared)) return true;
+  return is_listed_as_passed(*this, dependents.value_or(own), declared);
 }
 
 // A test may be listed in several formats, may have several failures, and may pass before its
 // tear-down fails.
 std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted,
-                                        const TestFinder& find,
-                                        const TestCounter& count_in_sources) const {
+                                        const TestCounter& declared) const {
   const TestScope own{without_teardown(wanted.subject), suite_of(wanted)};
   if (dependent_tests(own)) return 0;
-  const bool is_generated = !find(own, TestEvidence::declared);
+  const std::size_t in_sources = declared(own);
+  const bool is_generated = in_sources == 0;
   const auto plain = [&](const std::string& name) {
     return is_generated ? unnumbered_name(without_teardown(name)) : without_teardown(name);
   };
@@ -196,9 +179,7 @@ std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted,
         std::max(std::ranges::count_if(cases, counts), std::ranges::count_if(in_text, counts)));
   };
   const std::size_t listed = failures.size() + count(kPassed);
-  // A failure may have stopped the runner. Otherwise, a test that is not listed needs evidence.
-  if (failures.empty() && (has_skips(lines) || !find(own, TestEvidence::selected))) return listed;
-  const std::size_t in_sources = count_in_sources(own);
+  if (failures.empty()) return listed;  // Otherwise, a failure may have stopped the runner.
   return std::max(listed, in_sources - std::min(in_sources, count(kSkipped)));
 }
 

@@ -7,6 +7,17 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+// The TAP of Node.js escapes `#` and the backslash.
+bool is_spelled_as(const std::string& title, const std::string& printed) {
+  std::string escaped;
+  for (const char each : title)
+    escaped += each == '#' || each == '\\' ? std::string{'\\', each} : std::string{each};
+  return printed == title || printed == escaped;
+}
+
+}  // namespace
 
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
@@ -26,6 +37,11 @@ std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
                      fields[3],
                      fields[4],
                      {fields.begin() + kFixedFields, fields.end()}};
+}
+
+bool RunnerEvent::concerns(const std::string& name, const std::string& suite) const {
+  const bool is_outermost = test.suite.empty() && !outer_suites.empty();
+  return (suite.empty() || !is_outermost) && is_printed_as(test, {name, suite});
 }
 
 void RunnerState::add(const RunnerEvent& event) {
@@ -48,9 +64,14 @@ bool is_printed_as(const ReportedTest& test, const ReportedTest& printed) {
   static const LogPattern separator(" › "), pytest_id("^[^ ]+\\.[A-Za-z]+::[^ ]+$");
   const std::string name = without_spec_ordinal(printed.name);
   const bool may_differ_in_suite = printed.suite.empty() || test.suite.empty();
-  if (name == without_spec_ordinal(test.name))
-    return may_differ_in_suite || printed.suite == test.suite;
+  if (is_spelled_as(without_spec_ordinal(test.name), name))
+    return may_differ_in_suite || is_spelled_as(test.suite, printed.suite);
   if (!may_differ_in_suite) return false;
+  // The reports of Vitest have the file as the suite, and omit the project.
+  if (name.find(" > ") != name.npos || !printed.suite.empty()) {
+    const std::string path = printed.suite.empty() ? name : printed.suite + " > " + name;
+    if (test.name == path || test.name.ends_with("| " + path)) return true;
+  }
   if (name.starts_with(
           "Minitest::Result#"))  // Old versions of minitest-reporters print this class.
     return without_spec_ordinal(test.name).ends_with(name.substr(name.find('#')));

@@ -17,7 +17,7 @@ namespace ordeal::tools {
 
 struct RunnerEvent {
   enum class Kind : std::uint8_t {
-    begin,   ///< A run begins. Jest reports only its tests.
+    begin,   ///< A run begins. Jest and Vitest report only their tests.
     dry,     ///< The run only pretends to run its tests.
     buffer,  ///< The run reports the tests of a file at its end.
     abort,   ///< The run will end before its last test.
@@ -33,6 +33,8 @@ struct RunnerEvent {
   static std::optional<RunnerEvent> parse(std::string_view bytes);
 
   bool is_about_test() const { return kind >= Kind::passed; }
+  /// Returns true if a runner may print its test with this name and suite; see is_printed_as().
+  bool concerns(const std::string& name, const std::string& suite) const;
 
   Kind kind;
   /// Named as in the runner's usual list of failures. A test that has not run counts as skipped.
@@ -41,6 +43,7 @@ struct RunnerEvent {
   /// Equal for the tests that one definition generates, such as the rows of a table. May be empty.
   std::string origin = {};
   /// The suites around that of `test`, unless its name shows them. Mocha joins titles with spaces.
+  /// node:test lists only kRootSuite, to show that an empty suite of `test` is not an unknown one.
   std::vector<std::string> outer_suites = {};
 };
 

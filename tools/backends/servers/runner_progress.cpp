@@ -17,6 +17,13 @@ bool is_started_by_test(const sim::process::ExecutedProgram& program) {
                              [](const std::string& each) { return !!variable.match(each); });
 }
 
+// `node --test` reports the early end of a file only by its status, and only if no test has failed.
+bool is_misreported_by_node(const sim::process::ChildExit& child, const RunnerState& state) {
+  static const LogPattern variable("^NODE_TEST_CONTEXT=");
+  return (child.status.is_success() || !state.failed.empty()) &&
+         has_match(child.program.environment, variable);
+}
+
 // Buffered output of tests may precede a mark.
 bool is_dot(std::string_view bytes) {
   const std::string mark = without_colors(std::string(bytes.substr(bytes.rfind('\n') + 1)));
@@ -160,8 +167,6 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   };
   if (parent != running_.end() && std::ranges::any_of(runner.specs, is_buffered_failure))
     add(parent->second.buffered, {runner.failures().tests});
-  runner.has_lost_test |=
-      !is_started_by_test(runner.program) && holds(&RunnerSpec::has_lost_test, runner);
   count_run(runner, true);
   runner.has_summary = true;
   runner.streams.clear();
@@ -169,10 +174,6 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
 }
 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
-  static const LogPattern node_test("^NODE_TEST_CONTEXT=");
-  if (child.status.is_success() && running_.contains(child.parent) &&
-      !child.program.arguments.empty() && has_match(child.program.environment, node_test))
-    running_[child.parent].passed_files.insert(child.program.arguments.back());
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Process& runner = entry.mapped();
@@ -199,6 +200,7 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
     ended_[invocation].has_died |= has_died;
     ended_[invocation].may_withhold_failure |=
         !child.status.is_success() && withholds_results(runner);
+    if (has_died && is_misreported_by_node(child, runner.state)) return;
     // A parent that has shown no progress may be a script that only imports a runner.
     const auto parent = running_.find(child.parent);
     if (parent != running_.end() &&
@@ -262,7 +264,6 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
                     .is_observed = runner.is_observed,
                     .libraries = runner.libraries,
                     .command_libraries = libraries_,
-                    .passed_files = runner.passed_files,
                     .read_file = read_file};
   if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
     if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.
@@ -290,7 +291,7 @@ bool RunnerProgress::withholds_results(const Process& runner) const {
 }
 
 bool RunnerProgress::has_ended_early(const Process& runner, sim::process::ExitStatus status) const {
-  if (runner.has_lost_test || runner.state.is_running) return true;
+  if (runner.state.is_running) return true;
   if (!status.is_success()) return false;
   if (runner.state.has_begun) return runner.state.is_aborted;
   return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);

@@ -87,7 +87,6 @@ class RunnerProgress {
     bool has_created_file = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;
-    std::set<std::string> passed_files;  // See RunnerFacts.
     std::vector<const RunnerSpec*> specs;
     RunnerState state;
     std::optional<bool> is_within_test;  // Set at its first event.
@@ -101,7 +100,6 @@ class RunnerProgress {
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;
-    bool has_lost_test = false;
     bool has_dry_descendant = false;
 
     bool is_runner() const { return !specs.empty() || state.has_begun; }

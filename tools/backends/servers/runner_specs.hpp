@@ -27,8 +27,6 @@ struct RunnerFacts {
   /// the command.
   const std::set<std::string_view>& libraries;
   const std::set<std::string_view>& command_libraries;
-  /// The files that it has started as `node --test` does, and that have exited with 0.
-  const std::set<std::string>& passed_files;
   FileReader read_file;  ///< Relative paths begin at its current folder.
 };
 
@@ -50,8 +48,6 @@ struct RunnerSpec {
   LogPattern summary{"^$"};  ///< Matches a line.
   /// Returns true if it has begun to run tests, in a format that ends with a summary. May be null.
   bool (*has_begun_run)(const RunnerFacts&) = nullptr;
-  /// Called at its summary. Returns true if a test has ended the run before it. May be null.
-  bool (*has_lost_test)(const RunnerFacts&) = nullptr;
   /// Returns true if it only pretends to run its tests. May be null.
   bool (*is_dry_run)(const RunnerFacts&) = nullptr;
   /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.

@@ -20,11 +20,7 @@
 
 namespace ordeal::tools {
 
-/// See TestSources::declares() and TestSources::has_selected().
-enum class TestEvidence : std::uint8_t { declared, selected };
-/// Returns true if the files of a command give that evidence for a test of the scope.
-using TestFinder = std::function<bool(const TestScope&, TestEvidence)>;
-/// See TestSources::count_namesakes().
+/// Returns the number of tests of a scope that the sources declare; see TestSources.
 using TestCounter = std::function<std::size_t(const TestScope&)>;
 
 struct TestOutput {
@@ -36,19 +32,18 @@ struct TestOutput {
   /// Otherwise, the runner has died or a later step of a script has failed.
   bool explains_exit(int code) const;
   /// Returns true if the test with the key `wanted` (see key_of_test()) has passed, or a test that
-  /// depends on the fixture with that key. If the runner does not list its tests, none may have
-  /// been skipped or have failed, and `find` must show that it was selected.
+  /// depends on the fixture with that key. The runner must have listed it.
   bool has_passed(
       const protocols::ViolationKey& wanted,
-      const TestFinder& find = [](const TestScope&, TestEvidence) { return true; }) const;
+      const TestCounter& declared = [](const TestScope&) { return 0; }) const;
   /// Returns true if unittest warns that the test `name` has returned a value. It passes a
   /// coroutine or a generator without running its body.
   bool has_ignored_body(const std::string& name) const;
   /// Returns the number of tests with the key `wanted` that have passed or failed, or that a
   /// failure has kept from running. The numbers in a name that is not declared are ignored. Returns
   /// 0 for the key of a fixture or a file.
-  std::size_t count_namesakes(const protocols::ViolationKey& wanted, const TestFinder& find,
-                              const TestCounter& count_in_sources) const;
+  std::size_t count_namesakes(const protocols::ViolationKey& wanted,
+                              const TestCounter& declared) const;
   /// Returns true if a test of `failed` has the key `wanted`, at any site.
   bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
@@ -93,7 +88,7 @@ std::string without_teardown(const std::string& name);
 /// that `failure` names, or nullopt if it names a test.
 std::optional<TestScope> dependent_tests(const TestScope& failure);
 /// Returns true if `scope` selects `test`.
-bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestFinder& find);
+bool is_in_scope(const ReportedTest& test, const TestScope& scope, const TestCounter& declared);
 
 /// REQUIRES: not called from a fiber, whose stack is too small for the XML parser.
 TestOutput read_test_output(std::string_view text, const TestFiles& files = {});

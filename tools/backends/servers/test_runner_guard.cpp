@@ -51,30 +51,28 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   const FileReader read_file = file_reader(*execution.test);
   const TestSources sources(execution.sources, output.lines, read_file);
   const TestScope own{key.subject, suite_of(key)};
-  const auto find = [&](const TestScope& scope, TestEvidence evidence) {
-    return evidence == TestEvidence::declared ? sources.declares(scope)
-                                              : sources.has_selected(scope);
-  };
-  const ObservedTests observed(execution.progress.test_events(), key, find);
-  const bool is_in_text = output.has_passed(key, find) && (has_passed || !output.cases.empty()) &&
+  const TestCounter declared = std::bind_front(&TestSources::count_namesakes, &sources);
+  const std::string& file = control_.failures().guarded_test_file;
+  const bool has_file = !file.empty() && read_file(file);
+  std::vector<RunnerEvent> events = execution.progress.test_events();
+  for (RunnerEvent& event : events) event.file = project_path(event.file);
+  std::erase_if(events, [&](const RunnerEvent& event) {
+    return has_file && event.kind == RunnerEvent::Kind::skipped && !event.file.empty() &&
+           event.file != file;
+  });
+  const ObservedTests observed(events, key, declared);
+  const bool is_in_text = output.has_passed(key, declared) &&
+                          (has_passed || !output.cases.empty()) &&
                           !execution.progress.has_dry_run();
   has_guarded_test_passed_ =
       observed.has_passed(output).value_or(is_in_text) && !sources.expects_failure(own);
   namesakes_ = observed.count_namesakes();
-  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_tests > 1)) {
-    namesakes_ =
-        output.count_namesakes(key, find, std::bind_front(&TestSources::count_namesakes, &sources));
-  }
-  const auto files_of = [&](ReportedTest::Result result) {
-    std::vector<std::string> files = observed.files_of(result);
-    std::ranges::transform(files, files.begin(), project_path);
-    return files;
-  };
-  const std::string& file = control_.failures().guarded_test_file;
-  has_left_test_file_ = !file.empty() && read_file(file) &&
-                        std::ranges::count(files_of(ReportedTest::Result::passed), file) == 0;
+  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_tests > 1))
+    namesakes_ = output.count_namesakes(key, declared);
+  has_left_test_file_ =
+      has_file && std::ranges::count(observed.files_of(ReportedTest::Result::passed), file) == 0;
   if (!output.has_failed(key)) return;
-  const std::vector<std::string> files = files_of(ReportedTest::Result::failed);
+  const std::vector<std::string> files = observed.files_of(ReportedTest::Result::failed);
   control_.report_guarded_tests(namesakes_, files.empty() ? "" : files.front());
 }
 

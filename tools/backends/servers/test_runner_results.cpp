@@ -223,7 +223,8 @@ void TestRunner::drop_quoted_progress(const Execution& execution, TestOutput& ou
   output.has_unnamed_failure = other.has_unnamed_failure;
   std::erase_if(output.failed, [&](const ReportedTest& printed) {
     const auto is_its_event = [&](const RunnerEvent& each) {
-      return each.test.result == ReportedTest::Result::failed && is_printed_as(each.test, printed);
+      return each.test.result == ReportedTest::Result::failed &&
+             each.concerns(printed.name, printed.suite);
     };
     return !has_test(other.failed, printed) &&
            std::ranges::none_of(execution.progress.test_events(), is_its_event);
@@ -245,6 +246,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
       !output.failed.empty())
     output.add_omitted(execution.progress.final_failures());
   output.has_run_nothing |= execution.progress.has_only_dry_runs() && output.failed.empty();
+  output.has_run_nothing &= std::ranges::count(execution.progress.test_events(),
+                                               RunnerEvent::Kind::passed, &RunnerEvent::kind) == 0;
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);

@@ -1,7 +1,6 @@
 #include "tools/backends/servers/test_sources.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <utility>
 
@@ -62,17 +61,8 @@ std::size_t TestSources::count_namesakes(const TestScope& scope) const {
 
 bool TestSources::expects_failure(const TestScope& scope) const {
   return std::ranges::any_of(declared().expected_failures, [&](const std::string& title) {
-    return title.empty() ? !declares(scope) : scope.name.ends_with(title);
+    return title.empty() ? count_namesakes(scope) == 0 : scope.name.ends_with(title);
   });
-}
-
-// Vitest counts the tests that a filter excludes as skipped.
-bool TestSources::has_selected(const TestScope& scope) const {
-  static const LogPattern summary("^ +Tests  .*\\(([0-9]+)\\)$");
-  std::size_t total = 0;
-  for (const std::string& line : lines_)
-    total += std::strtoull(summary.match(line).value_or("0").c_str(), nullptr, 10);
-  return total > 0 && declares(scope) && total >= declared().tests.size();
 }
 
 }  // namespace ordeal::tools

@@ -1,6 +1,5 @@
 #pragma once
-// Decides from the files that a command has read whether it has run a test that neither its runner
-// nor a plugin lists. A test that no longer fails may have been fixed, or removed.
+// Reads the source files of a command, for the facts about its tests that no runner reports.
 
 #include <optional>
 #include <set>
@@ -22,9 +21,7 @@ class TestSources {
   TestSources(const std::set<std::string>& paths, const std::vector<std::string>& lines,
               FileReader read_file);
 
-  /// Returns true if a source file declares a test of `scope`; see declared_tests().
-  bool declares(const TestScope& scope) const { return count_namesakes(scope) > 0; }
-  /// Returns the number of those tests.
+  /// Returns the number of tests of `scope` that the files declare; see declared_tests().
   std::size_t count_namesakes(const TestScope& scope) const;
 
   /// Returns true if the test may be declared to fail, which Jest and Vitest report as a pass.
@@ -33,9 +30,6 @@ class TestSources {
   /// Returns the contents of the source files with this name, in any folder, or else of the file
   /// in the working folder. A file that cannot be read is empty. An empty name selects all of Go.
   std::vector<std::string> read_all(const std::string& name) const;
-
-  /// Returns true if a test of `scope` is declared, and Vitest has counted all declared tests.
-  bool has_selected(const TestScope& scope) const;
 
  private:
   const DeclaredTests& declared() const;

@@ -1,7 +1,9 @@
-// Reports the tests of Mocha and Jest to Ordeal; see runner_events.hpp for the events.
+// Reports the tests of Mocha, Jest, Vitest and node:test to Ordeal; see runner_events.hpp for the
+// events.
 "use strict";
 
 const Module = require("module");
+const { AsyncResource } = require("async_hooks");
 const { closeSync, constants, openSync, writeSync } = require("fs"); // Tests replace these.
 
 const ownOptions = (process.env.NODE_OPTIONS || "").replace(`--require ${__filename}`, "").trim();
@@ -10,6 +12,7 @@ else delete process.env.NODE_OPTIONS;
 
 // The events that could not be written yet, because a test has replaced the file system.
 const unsent = [];
+const rootSuite = "the root suite";
 
 function send(...fields) {
   unsent.push(fields.map((field) => `${field}`.replace(/\0/g, "")).join("\0"));
@@ -33,7 +36,7 @@ function patchMocha(Runner) {
     const isFurther = kind === "failed" && (test.type === "hook" || counted.has(test));
     counted.add(test);
     const suites = titles.slice(0, -1).map((_, i) => titles.slice(0, i + 1).join(" "));
-    const suite = suites.pop() || "the root suite";
+    const suite = suites.pop() || rootSuite;
     send(isFurther ? "error" : kind, test.title, suite, test.file || "", test.body || "", ...suites);
   }
 
@@ -84,6 +87,130 @@ function patchJest(exported) {
   }
   return Object.create(exported, { addResult: { value: addResult, enumerable: true } });
 }
+
+// Reports a test, a suite or a file of Vitest. Returns true if a test in it has passed.
+function sendVitestTask(task, name, file) {
+  const { state, errors = [] } = task.result || {};
+  const results = (task.tasks || []).map((each) => sendVitestTask(each, `${name} > ${each.name}`, file));
+  const hasPassed = task.tasks ? results.includes(true) : state === "pass" && !task.fails;
+  const hasFailed = state === "fail" && (!task.tasks || errors.length > 0);
+  send(hasFailed ? "failed" : hasPassed ? "passed" : "skipped", name, "", file);
+  return hasPassed;
+}
+
+// The first process of Vitest keeps all results in this class.
+function patchVitest(StateManager) {
+  const { collectFiles } = StateManager.prototype;
+  const states = new Set();
+  StateManager.prototype.collectFiles = function () {
+    states.add(this);
+    return collectFiles.apply(this, arguments);
+  };
+  process.on("exit", () => {
+    for (const file of [...states].flatMap((state) => state.getFiles())) {
+      const project = file.projectName ? `|${file.projectName}| ` : "";
+      sendVitestTask(file, project + file.name, file.filepath);
+    }
+  });
+}
+
+// Vitest consists of ES modules, and exports neither that class nor its instance. Without
+// registerHooks(), Node.js reads such modules with fs.promises.readFile().
+function awaitVitest() {
+  function extended(url, source) {
+    if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
+    process[Symbol.for("ordeal")] = patchVitest;
+    return `${source}\n;process[Symbol.for("ordeal")](StateManager);`;
+  }
+  if (Module.registerHooks) {
+    return Module.registerHooks({
+      load(url, context, next) {
+        const loaded = next(url, context);
+        return { ...loaded, source: extended(url, loaded.source) };
+      },
+    });
+  }
+  const { promises } = require("fs");
+  const { readFile } = promises;
+  promises.readFile = function (path) {
+    const read = readFile.apply(this, arguments);
+    return path instanceof URL ? read.then((source) => extended(path.href, source)) : read;
+  };
+}
+
+const isSuite = (test) => test.constructor.name === "Suite";
+
+// Returns the kind of event for a test or a suite of node:test, or null if only its subtests failed.
+function kindOfNodeTest(test, path) {
+  const isExempt = (each) => each.skipped || each.isTodo || each.filtered || each.expectFailure;
+  if (path.some(isExempt) || test.passedAttempt !== undefined) return "skipped";
+  if (!test.passed) return test.error && test.error.failureType === "subtestsFailed" ? null : "failed";
+  const hasRun = (each) => kindOfNodeTest(each, [each]) === "passed";
+  return !isSuite(test) || test.subtests.some(hasRun) ? "passed" : "skipped";
+}
+
+// Returns a function that must receive each test and suite as it is declared. `node --test` has a
+// FileTest for each of its child processes, which report their own runs.
+function patchNodeTest(Test) {
+  const { postRun } = Test.prototype;
+  const open = new Set();
+  let hasBegun = false;
+  let hasFailed = false;
+
+  function sendTest(test) {
+    const path = [];
+    for (let each = test; each.parent; each = each.parent) path.unshift(each);
+    const kind = kindOfNodeTest(test, path);
+    if (kind === null) return;
+    hasFailed = hasFailed || kind === "failed";
+    const suite = path.slice(0, -1).map((each) => each.name).join(" > ");
+    const file = process.env.NODE_TEST_CONTEXT ? process.argv[1] : (path[0].loc || {}).file;
+    send(kind, test.name, suite, file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
+  }
+
+  // A process that exits early loses tests, and perhaps the results of others.
+  function sendEnd(code) {
+    const isComplete = [...open].every((test) => test.filtered || isSuite(test));
+    if (code !== 0 && !hasFailed) send("error");
+    if (isComplete && (code !== 0 || !hasFailed)) send("end");
+  }
+
+  Test.prototype.postRun = function () {
+    const result = postRun.apply(this, arguments);
+    if (this.name === "<root>" && !this.parent) open.clear();
+    if (open.delete(this)) sendTest(this);
+    return result;
+  };
+  return (test) => {
+    if (test.constructor.name === "FileTest") return;
+    if (!hasBegun) {
+      hasBegun = true;
+      send("begin");
+      process.on("exit", sendEnd);
+    }
+    open.add(test);
+  };
+}
+
+// node:test does not export its class Test. That extends AsyncResource, and sets `reporter`: to a
+// new stream in the root and in hooks, and otherwise to that of its parent.
+function awaitNodeTest() {
+  const reporters = new WeakSet();
+  let add = null;
+  Object.defineProperty(AsyncResource.prototype, "reporter", {
+    configurable: true,
+    set(value) {
+      Object.defineProperty(this, "reporter", { value, writable: true, enumerable: true, configurable: true });
+      if (!value || !value.constructor || value.constructor.name !== "TestsStream") return;
+      add = add || patchNodeTest(this.constructor);
+      if (reporters.has(value)) add(this);
+      reporters.add(value);
+    },
+  });
+}
+
+awaitNodeTest();
+if (/\/vitest(\.mjs)?$/.test(process.argv[1])) awaitVitest();
 
 const compile = Module.prototype._compile;
 Module.prototype._compile = function (source, file) {
