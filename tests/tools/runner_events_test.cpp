@@ -69,7 +69,7 @@ TEST_CASE("the events of the last step name the failures that its output omits")
   RunnerProgress progress = progress_after("begin,failed|a.py::a,failed|a.py::b,end");
   progress.on_child_exit({.id = 2, .status = {1}});
   TestOutput output = read_test_output("FAILED a.py::b - no\n");
-  output.add_omitted(progress.final_failures());
+  output.add_omitted(progress.failed_step());
   CHECK(spec_names(output.failed) == std::vector<std::string>{"a.py::b", "a.py::a"});
   progress.on_program_start({"rm"}, 3, 1);
   CHECK(progress.final_failures().empty());

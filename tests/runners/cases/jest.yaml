@@ -534,3 +534,131 @@ renamed_file_fixed:
     b.test.js: |
       describe('cart', () => { test('total', () => { expect(2).toBe(2); }); });
   expect: fixed
+
+logged_broken_file_beside_known_test:
+  source: the output goes to a log, and a file cannot be loaded
+  command: [sh, -c, 'node $0 -i 2>log', $MODULES/jest/bin/jest.js]
+  files:
+    package.json: '{}'
+    a.test.js: |
+      test("known", () => expect(1).toBe(2));
+    b.test.js: |
+      require("./missing"); test("new", () => {});
+  known: [{subject: '*known'}]
+  expect: not pass
+
+summary_reporter_broken_file_beside_known_test:
+  source: the reporter names no test, and a file cannot be loaded
+  command: node $MODULES/jest/bin/jest.js -i --reporters=./reporter.js
+  files:
+    package.json: '{}'
+    reporter.js: |
+      module.exports = class { onRunComplete(_, r) { console.log(r.success ? "done" : "see the dashboard"); } };
+    a.test.js: |
+      test("known", () => expect(1).toBe(2));
+    b.test.js: |
+      require("./missing"); test("new", () => {});
+  known: [{subject: '*known'}]
+  expect: not pass
+
+esm_imports_test_result:
+  source: a reporter in ESM imports a helper of @jest/test-result by its name
+  command: node $MODULES/jest/bin/jest.js -i --reporters=default --reporters=./reporter.mjs
+  files:
+    package.json: '{}'
+    reporter.mjs: |
+      import { formatTestResults } from "$MODULES/@jest/test-result/build/index.js";
+      export default class { onRunComplete(_, results) { formatTestResults(results); } }
+    a.test.js: |
+      test("adds", () => {});
+  expect: pass
+
+failing_through_alias:
+  source: a helper marks a test as failing
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: '{}'
+    a.test.js: |
+      test("adds", () => expect(1).toBe(2));
+  edit:
+    helpers.js: |
+      exports.knownBug = test.failing;
+    a.test.js: |
+      const { knownBug } = require("./helpers");
+      knownBug("adds", () => expect(1).toBe(2));
+  expect: not fixed
+
+known_printed_twice:
+  source: 'ulixee/hero shared/jest.config.js: default, github-actions and summary reporters together'
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest.config.js: |
+      module.exports = {verbose: false, testMatch: ["**/test/*.test.js"], transform: {}, reporters: ["default", ["github-actions", {silent: false}], "summary"]};
+    test/a.test.js: |
+      describe("Cart", () => { it("shows the banner", () => { expect({a: 1}).toEqual({a: 2}); }); it("logs", () => { console.log("hello"); }); });
+    test/b.test.js: |
+      test("loads", () => {}); xit("later", () => {});
+  known:
+  - subject: '*shows the banner'
+  expect: pass
+
+suite_fails_to_load_beside_known:
+  source: 'dorny/test-reporter#221: a suite that fails to run has no failed tests'
+  command: node $MODULES/jest/bin/jest.js -i --json
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    a.test.js: |
+      test("shows the banner", () => { expect(1).toBe(2); });
+      test("lists", () => {});
+    b.test.js: |
+      require("./missing");
+      test("pays", () => {});
+  known:
+  - subject: '*shows the banner'
+  expect: not pass
+
+projects_silent_fix:
+  source: 'Nuclide jest.config.js: projects and forceExit; one file runs in two projects and fails in one'
+  command: node $MODULES/jest/bin/jest.js -i --silent
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest.config.js: |
+      module.exports = {forceExit: true, projects: ["atom", "node"].map(n => ({displayName: n, transform: {}, globals: {HOST: n}}))};
+    lib.js: |
+      exports.supports = h => h === "node";
+    a.test.js: |
+      test("supports the host", () => { expect(require("./lib").supports(HOST)).toBe(true); });
+      (HOST === "atom" ? test : test.skip)("opens an editor", () => {});
+  edit:
+    lib.js: |
+      exports.supports = h => ["atom", "node"].includes(h);
+  expect: fixed
+
+github_actions_summary_fix:
+  source: 'TeamLumi/luminescent-team jest-ci.config.js: github-actions (silent false) and summary, without the default reporter'
+  command: node $MODULES/jest/bin/jest.js -i --config jest-ci.config.js
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest-ci.config.js: |
+      module.exports = {reporters: [["github-actions", {silent: false}], "summary"]};
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    a.test.js: |
+      const {add} = require("./lib");
+      describe.each(["EUR", "USD"])("in %s", () => {
+        test.each`
+          a    | b    | n
+          ${1} | ${0} | ${1}
+          ${1} | ${2} | ${3}
+        `("$a + $b = $n", ({a, b, n}) => { expect(add(a, b)).toBe(n); });
+        test.todo("rounds");
+      });
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed

@@ -1027,3 +1027,38 @@ second_rake_task_hangs_after_ignored_failure:
   known:
   - cause: timeout
   expect: not pass
+
+own_harness:
+  source: a script runs the test classes with a reporter of its own
+  command: ruby run.rb
+  files:
+    run.rb: |
+      require "minitest"
+      class CartTest < Minitest::Test
+        def test_adds; assert true; end
+      end
+      reporter = Minitest::SummaryReporter.new($stdout, {})
+      reporter.start
+      CartTest.run(reporter, {})
+      reporter.report
+      abort unless reporter.passed?
+  expect: pass
+
+setup_loads_helper:
+  source: the set-up loads a helper that defines a base class with a shared test
+  first: [ruby, seed.rb]
+  command: ruby cart_test.rb
+  files:
+    helper.rb: |
+      require "minitest"
+      class StoreTest < Minitest::Test
+        def test_connects; assert true; end
+      end
+      def seed = File.write("seeded", "")
+    seed.rb: |
+      require_relative "helper"
+      seed
+    cart_test.rb: |
+      require_relative "helper"
+      require "minitest/autorun"
+  expect: pass

@@ -991,3 +991,39 @@ delayed_root_suite_is_never_started:
         run();
       }).catch(e => console.log("cannot prepare: " + e.code));
   expect: not pass
+
+exit_in_end_listener:
+  source: a script exits with the result in its listener of the event end
+  command: node run.js $MODULES/mocha/bin/mocha.js
+  files:
+    run.js: |
+      const Mocha = require("$MODULES/mocha");
+      const runner = new Mocha().addFile("test/a.js").run();
+      runner.on("end", () => process.exit(runner.failures ? 1 : 0));
+    test/a.js: |
+      it("adds", () => {});
+  expect: pass
+
+node_options_in_env_file:
+  source: 'Node.js docs, --env-file: NODE_OPTIONS in the file applies unless the environment has it'
+  command: node --env-file=.env $MODULES/mocha/bin/mocha.js
+  files:
+    .env: |
+      NODE_OPTIONS=--require ./setup.js
+    setup.js: |
+      global.isSetUp = true;
+    test/a.js: |
+      it("is set up", () => require("assert").ok(global.isSetUp));
+  expect: pass
+
+bail_in_script_with_own_reporter:
+  source: a script sets bail, and its reporter names no test
+  command: node run.js $MODULES/mocha/bin/mocha.js
+  files:
+    run.js: |
+      const Mocha = require("$MODULES/mocha");
+      new Mocha({bail: true, reporter: function () {}}).addFile("test/a.js").run((f) => { process.exitCode = f; });
+    test/a.js: |
+      it("known", () => { throw new Error("a"); }); it("new", () => { throw new Error("b"); });
+  known: [{subject: '*known'}]
+  expect: not pass

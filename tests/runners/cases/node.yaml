@@ -352,3 +352,166 @@ exit_beside_nested_namesake:
         it("adds", () => { null.x; });
       });
   expect: not pass
+
+test_runs_failing_python_suite_beside_known:
+  source: a test of node:test expects a Python suite to fail, and captures its output
+  command: node --test a.test.js
+  files:
+    a.test.js: |
+      const { test } = require("node:test"), assert = require("assert");
+      test("known", () => assert.equal(1, 2));
+      test("grader rejects", () => assert.equal(require("child_process").spawnSync("/usr/bin/python3", ["-m", "unittest", "wrong"]).status, 1));
+    wrong.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_a(self): self.fail()
+          def test_b(self): self.fail()
+  known: [{subject: '*known'}]
+  expect: pass
+
+failures_only_reporter_fix:
+  source: 'newrelic/node-newrelic test/lib/test-reporter.js: a custom reporter that prints only the files that fail'
+  command: node --test --test-reporter=./tools/reporter.js test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    tools/reporter.js: |
+      module.exports = async function* (source) { for await (const e of source) if (e.type === "test:fail") yield `failed: ${e.data.file}\n`; };
+    test/sum.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      test("adds", () => assert.equal(add(1, 2), 3));
+      test("windows paths", {skip: process.platform !== "win32"}, () => {});
+      test("zero", () => assert.equal(add(1, 0), 1));
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed
+
+todo_called_at_run_time:
+  source: 'nodejs/node#49013 and #52204: a test that calls t.todo() may fail without changing the exit code'
+  command: node --test --test-reporter=junit test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    quarantine.json: |
+      []
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      const quarantine = require("../quarantine.json");
+      for (const [name, b, n] of [["zero", 0, 1], ["adds", 2, 3]]) test(name, t => { if (quarantine.includes(t.name)) t.todo("flaky"); assert.equal(add(1, b), n); });
+  edit:
+    quarantine.json: |
+      ["adds"]
+  expect: not fixed
+
+cli_exits_in_one_file:
+  source: 'addyosmani/critical#67: the CLI under test calls process.exit after it prints its help; another file passes'
+  command: node --test --test-reporter=spec test/
+  files:
+    cli.js: |
+      exports.main = args => { if (args.includes("--help")) { console.log("usage: cli FILE"); process.exit(0); } return 1; };
+    test/api.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      test("loads", () => {});
+    test/cli.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {main} = require("../cli");
+      test("version", () => new Promise(r => setTimeout(r, 100)));
+      test("help", async () => { await new Promise(r => setTimeout(r, 100)); main(["--help"]); });
+      test("converts", () => assert.equal(main(["a"]), 0));
+  expect: not pass
+
+known_deep_subtest_with_helper:
+  source: nodejs/node test/fixtures/test-runner/output (nested subtests); Node 20 also runs a helper without tests that lies in test/
+  command: node --test --test-reporter=spec
+  files:
+    test/helper.js: |
+      exports.price = () => 2;
+    test/api.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {price} = require("./helper");
+      test("api", async t => {
+        await t.test("GET /cart", async t => { await t.test("rounds the price", () => assert.equal(price(), 3)); await t.test("lists", () => {}); });
+        await t.test("POST /cart", t => { t.diagnostic("fail 0"); });
+      });
+  known:
+  - subject: '*rounds the price'
+  expect: pass
+
+test_becomes_empty_suite:
+  source: nodejs/node#47481 (reporters mark entries that never ran with a tick); it() becomes a describe() of the same title with a skipped child
+  command: node --test test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      it("adds", () => assert.equal(add(1, 2), 3));
+      it("zero", () => assert.equal(add(1, 0), 1));
+  edit:
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      describe("adds", () => { it.skip("small numbers", () => assert.equal(add(1, 2), 3)); });
+      it("zero", () => assert.equal(add(1, 0), 1));
+  expect: not fixed
+
+name_pattern_leaves_one_file_out:
+  source: 'nodejs/node#64099: --test-name-pattern matches the tests of one file and none of another'
+  command: node --test --test-reporter=spec --test-name-pattern=@unit
+  files:
+    one.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      test("adds @unit", () => assert.equal(1 + 1, 2));
+      test("deploys @e2e", () => assert.fail("no cluster"));
+    two.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      describe("browser", () => { it("logs in @e2e", () => assert.fail("no browser")); });
+  expect: pass
+
+reports_only_in_files_fix:
+  source: 'a public CI script: --test-concurrency with spec and junit both sent to files, nothing on stdout'
+  command: node --test --test-concurrency=2 --test-reporter=spec --test-reporter-destination=test-output.txt --test-reporter=junit --test-reporter-destination=junit.xml
+    test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    test/unit/sum.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../../lib");
+      test("10 個の値段 & <tax>", () => assert.equal(add(900, 90), 990));
+    test/integration/sum.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      test("10 個の値段 & <tax>", {skip: "needs a database"}, () => {});
+      test("starts", () => {});
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed
+
+run_api_fix:
+  source: 'amandaguthrie/panda-css-presets packages/_template/tests/test.mts: run({files}) piped to spec, test:fail sets the exit code'
+  command: node runner.mjs
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    runner.mjs: |
+      import {run} from "node:test"; import {spec} from "node:test/reporters"; import {readdirSync} from "node:fs"; import {resolve} from "node:path";
+      const stream = run({files: readdirSync("test").map(f => resolve("test", f))});
+      stream.on("test:fail", () => { process.exitCode = 1; });
+      stream.pipe(new spec()).pipe(process.stdout);
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      describe("sum", () => { it("works", () => assert.equal(add(1, 2), 3)); it.todo("big numbers"); });
+    test/b.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      describe("zero", () => { it("works", () => assert.equal(add(1, 0), 1)); });
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed

@@ -1293,3 +1293,39 @@ exit_without_plugin:
       def test_a(): pass
       def test_b(): os._exit(0)
   expect: not pass
+
+hard_exit_in_unconfigure:
+  source: conftest.py ends the process after the summary, because a library leaves threads behind
+  command: /usr/bin/python3 -m pytest
+  files:
+    conftest.py: |
+      import os, sys
+      def pytest_sessionfinish(session, exitstatus): session.config.status = int(exitstatus)
+      def pytest_unconfigure(config):
+          sys.stdout.flush()
+          os._exit(config.status)
+    test_a.py: |
+      def test_a(): pass
+  expect: pass
+
+optional_folder_is_missing:
+  source: a script tolerates the usage error of pytest for a folder that does not exist
+  command: [sh, -ec, '/usr/bin/python3 -m pytest extra || [ $? = 4 ]; /usr/bin/python3 -m pytest']
+  files:
+    test_a.py: |
+      def test_a(): pass
+  expect: pass
+
+new_namesake_in_other_file:
+  source: the headings name no file, and the plugin of pytest reports none
+  command: /usr/bin/python3 -m pytest -rN -p no:junitxml
+  files:
+    test_a.py: |
+      def test_total(): assert 0
+      def test_other(): pass
+  edit:
+    test_a.py: |
+      def test_other(): pass
+    test_b.py: |
+      def test_total(): pass
+  expect: not fixed

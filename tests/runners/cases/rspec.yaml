@@ -936,3 +936,45 @@ json_format_with_known_test_before_failing_step:
       RSpec.describe('a') { it('ok') { }; it('total') { expect(1).to eq 2 } }
   known: [{subject: a total}]
   expect: not pass
+
+logged_suite_hook_error_beside_known_example:
+  source: the report goes to a file, and after(:suite) raises
+  command: rspec -f json -o results.json
+  files:
+    spec/a_spec.rb: |
+      RSpec.configure { |c| c.after(:suite) { raise "leaked rows" } }
+      RSpec.describe("Cart") { it("known") { expect(1).to eq 2 } }
+  known: [{subject: '*known'}]
+  expect: not pass
+
+json_new_failure_before_json_known_example:
+  source: a script runs two suites, each with its report in a file
+  command: [sh, -c, 'rc=0; rspec -f json -o a.json spec/a_spec.rb || rc=1; rspec -f json -o b.json spec/b_spec.rb || rc=1; exit $rc']
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe("Cart") { it("new") { expect(1).to eq 2 } }
+    spec/b_spec.rb: |
+      RSpec.describe("Cart") { it("known") { expect(1).to eq 2 } }
+  known: [{subject: '*known'}]
+  expect: not pass
+
+json_known_example_stops_script:
+  source: the known example keeps the second suite from running
+  command: [sh, -ec, 'rspec -f json -o b.json spec/b_spec.rb; rspec spec/a_spec.rb']
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe("Cart") { it("new") { expect(1).to eq 2 } }
+    spec/b_spec.rb: |
+      RSpec.describe("Cart") { it("known") { expect(1).to eq 2 } }
+  known: [{subject: '*known'}]
+  expect: not pass
+
+json_fail_fast_set_in_helper:
+  source: the helper sets fail_fast, and the report is JSON
+  command: rspec -f json
+  files:
+    spec/a_spec.rb: |
+      RSpec.configure { |c| c.fail_fast = true }
+      RSpec.describe("Cart") { it("known") { expect(1).to eq 2 }; it("new") { expect(1).to eq 3 } }
+  known: [{subject: '*known'}]
+  expect: not pass

@@ -1170,3 +1170,41 @@ logs_error_before_known_hang:
               time.sleep(1000)
   known: [{cause: timeout}]
   expect: pass
+
+isolated_after_option_with_value:
+  source: -I follows an option with a value
+  command: [/usr/bin/python3, -W, error, -I, -c, 'import os; assert "PYTHONPATH" not in os.environ']
+  files: {}
+  expect: pass
+
+logged_async_never_awaited:
+  source: the warning about the coroutine goes to a log
+  command: [sh, -c, '/usr/bin/python3 -m unittest 2>log']
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_a(self): self.fail()
+  edit:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          async def test_a(self): self.fail()
+  expect: not fixed
+
+result_class_turns_errors_into_skips:
+  source: a result class skips the tests whose service is unavailable
+  command: /usr/bin/python3 run.py
+  files:
+    run.py: |
+      import unittest
+      class Result(unittest.TextTestResult):
+          def addError(self, test, err):
+              if err[0] is NotImplementedError: self.addSkip(test, "unsupported")
+              else: super().addError(test, err)
+      class A(unittest.TestCase):
+          def test_known(self): self.fail()
+          def test_optional(self): raise NotImplementedError
+      unittest.main(testRunner=unittest.TextTestRunner(resultclass=Result))
+  known: [{subject: test_known}]
+  expect: pass

@@ -263,3 +263,142 @@ test_fails:
       test.fails("adds", () => { expect(1).toBe(2); });
       test("b", () => {});
   expect: not fixed
+
+known_in_two_projects:
+  source: Veskel01/restkit vitest.workspace.ts (named inline projects over the same files), on 3.2 projects; the known test fails in both
+  command: node $MODULES3/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {projects: ["esm", "cjs"].map(name => ({test: {name, env: {FORMAT: name}}}))}};
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      describe("bundle", () => { it("has a source map", () => { expect(null).not.toBeNull(); }); it("has a format", () => { expect(process.env.FORMAT).toBeTruthy(); }); });
+  known:
+  - subject: '*has a source map'
+  expect: pass
+
+root_and_config_snapshot_fix:
+  source: 'felipe-dr/dinamiques-web-next (test.root: src), with silent, default and junit from a Google LLC vitest.config; the failure is a snapshot
+    in a test.extend fixture test'
+  command: node $MODULES/vitest/vitest.mjs run --config config/unit.mjs
+  files:
+    config/unit.mjs: |
+      export default {test: {root: "src", silent: true, pool: "threads", reporters: ["default", "junit"], outputFile: {junit: "junit.xml"}}};
+    src/lib.js: |
+      export const add = (a, b) => a - b;
+    src/a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      const cart = test.extend({items: async ({}, use) => { await use([1, 2]); }});
+      cart("totals", ({items}) => { expect(add(...items)).toMatchInlineSnapshot(`3`); });
+      describe.skip("legacy", () => { test("totals", () => {}); });
+  edit:
+    src/lib.js: |
+      export const add = (a, b) => a + b;
+  expect: fixed
+
+bail_stops_at_known:
+  source: 'vitest-dev/vitest#1459 (bail): the known failure stops the run before a test that would fail'
+  command: node $MODULES3/vitest/vitest.mjs run --bail=1
+  files:
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("shows the banner", () => { expect(1).toBe(2); });
+      test("waits", () => new Promise(r => setTimeout(r, 300)));
+      test("charges once", () => { expect(2).toBe(1); });
+  known:
+  - subject: '*shows the banner'
+  expect: not pass
+
+projects_one_without_tests:
+  source: any-shape/nuxt-apex vitest.config.ts (test.projects) and notmedia/nestingjs (unit and e2e); one project is skipped and one has no files
+  command: node $MODULES3/vitest/vitest.mjs run --passWithNoTests
+  files:
+    vitest.config.mjs: |
+      export default {test: {projects: ["unit", "e2e", "bench"].map(name => ({test: {name, include: [`${name}/*.spec.js`]}}))}};
+    unit/a.spec.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("warns", () => { console.error("No test files found, exiting with code 1"); expect(1).toBe(1); });
+    e2e/a.spec.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      describe.skipIf(!process.env.E2E_URL)("site", () => { test("opens", () => { expect.unreachable(); }); });
+  expect: pass
+
+json_default_table_fix:
+  source: peichenhu/moon packages/tools/vitest.config.mjs (json and default, one outputFile); test.for from vitest-dev/eslint-plugin-vitest#823
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {reporters: ["json", "default"], outputFile: "vitest.output.json"}};
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      describe(add, () => {
+        test.for([{a: 1, b: 0, n: 1}, {a: 1, b: 2, n: 3}])("$a + $b -> $n", ({a, b, n}) => { expect(add(a, b)).toBe(n); });
+        test.each([[0], [5]])("row %# keeps %i (100%%)", x => { expect(add(x, 0)).toBe(x); });
+        test.todo("big integers");
+      });
+  edit:
+    lib.js: |
+      export const add = (a, b) => a + b;
+  expect: fixed
+
+workspace_packages_fix:
+  source: 'dromara/newcar vitest.workspace.ts: packages/*; two packages have the same file name and title, and one of them is always skipped'
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.workspace.json: |
+      ["packages/*"]
+    packages/core/package.json: |
+      {"name": "@shop/core", "type": "module"}
+    packages/web/package.json: |
+      {"name": "@shop/web", "type": "module"}
+    packages/core/lib.js: |
+      export const add = (a, b) => a - b;
+    packages/core/index.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      test("works", () => { expect(add(1, 2)).toBe(3); });
+    packages/web/index.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test.skip("works", () => {});
+      test("loads", () => {});
+  edit:
+    packages/core/lib.js: |
+      export const add = (a, b) => a + b;
+  expect: fixed
+
+before_all_fails_beside_known:
+  source: 'stryker-mutator/stryker-js#5588: a suite fails in beforeAll and its tests are reported as skipped'
+  command: node $MODULES/vitest/vitest.mjs run --reporter=json
+  files:
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("shows the banner", () => { expect(1).toBe(2); });
+      describe("db", () => { beforeAll(() => { throw new Error("migration failed"); }); it("saves", () => {}); });
+  known:
+  - subject: '*shows the banner'
+  expect: not pass
+
+only_on_a_sibling:
+  source: dfinity/icp-js-canisters#970 (a committed .only) with allowOnly from vitest-dev/vitest#1811, and hideSkippedTests
+  command: node $MODULES3/vitest/vitest.mjs run --reporter=verbose --hideSkippedTests
+  files:
+    vitest.config.mjs: |
+      export default {test: {allowOnly: true}};
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      describe("sum", () => { it("adds", () => { expect(add(1, 2)).toBe(3); }); });
+      describe("identity", () => { it("adds", () => { expect(add(1, 0)).toBe(1); }); });
+  edit:
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      describe("sum", () => { it("adds", () => { expect(add(1, 2)).toBe(3); }); });
+      describe.only("identity", () => { it("adds", () => { expect(add(1, 0)).toBe(1); }); });
+  expect: not fixed

@@ -7,7 +7,13 @@ namespace {
 
 constexpr std::string_view kRspecProgress = "/rspec/core/formatters/progress_formatter",
                            kRspecDocumentation = "/rspec/core/formatters/documentation_formatter",
-                           kMinitestAutorun = "/minitest/autorun";
+                           kMinitestAutorun = "/minitest/autorun",
+                           kRubyPluginFile = "/ruby/ordeal.rb";
+
+// Their formats differ in whether they mark a failure at once.
+bool lacks_ruby_plugin(const RunnerFacts& facts) {
+  return !facts.libraries.contains(kRubyPluginFile);
+}
 
 // Rake loads RSpec too, but no formatter.
 bool has_rspec_begun_run(const RunnerFacts& facts) {
@@ -27,12 +33,14 @@ bool has_minitest_begun_run(const RunnerFacts& facts) {
 }  // namespace
 
 const RunnerSpec& rspec_spec() {
-  static const RunnerSpec spec{.command = "rspec",
-                               .libraries = {"/rspec/core/"},
-                               .mode_libraries = {kRspecProgress, kRspecDocumentation},
-                               .mark = LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
-                               .summary = LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
-                               .has_begun_run = has_rspec_begun_run};
+  static const RunnerSpec spec{
+      .command = "rspec",
+      .libraries = {"/rspec/core/"},
+      .mode_libraries = {kRspecProgress, kRspecDocumentation, kRubyPluginFile},
+      .mark = LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
+      .summary = LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
+      .has_begun_run = has_rspec_begun_run,
+      .withholds_results = lacks_ruby_plugin};
   return spec;
 }
 
@@ -41,7 +49,8 @@ const RunnerSpec& minitest_spec() {
                                .mode_libraries = {kMinitestAutorun},
                                .mark = LogPattern("(^|\n)[FE]$"),
                                .summary = LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions"),
-                               .has_begun_run = has_minitest_begun_run};
+                               .has_begun_run = has_minitest_begun_run,
+                               .withholds_results = lacks_ruby_plugin};
   return spec;
 }
 

@@ -21,7 +21,7 @@ bool is_spelled_as(const std::string& title, const std::string& printed) {
 
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
-  constexpr std::string_view kKinds[] = {"begin",  "dry",    "buffer",  "abort", "end",
+  constexpr std::string_view kKinds[] = {"begin",  "dry",    "buffer",  "abort", "done", "end",
                                          "passed", "failed", "skipped", "unrun", "error"};
   std::vector<std::string> fields = split_at(bytes, '\0');
   constexpr std::size_t kFixedFields = 5;
@@ -48,12 +48,14 @@ void RunnerState::add(const RunnerEvent& event) {
   using enum RunnerEvent::Kind;
   if (event.kind == begin) {
     has_begun = is_running = true;
-    is_dry = is_buffering = is_aborted = false;
+    is_dry = is_buffering = is_aborted = is_done = false;
   }
   is_running &= event.kind != end;
   is_dry |= event.kind == dry;
   is_buffering |= event.kind == buffer;
   is_aborted |= event.kind == abort;
+  is_done |= event.kind == done;
+  has_failed_fast |= event.kind == unrun || (event.kind == abort && has_failed());
   if (event.test.result != ReportedTest::Result::failed) return;
   has_unnamed_error |= event.test.name.empty();
   if (!event.test.name.empty() && !has_test(this->failed, event.test))

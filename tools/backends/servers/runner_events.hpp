@@ -21,6 +21,7 @@ struct RunnerEvent {
     dry,     ///< The run only pretends to run its tests.
     buffer,  ///< The run reports the tests of a file at its end.
     abort,   ///< The run will end before its last test.
+    done,    ///< No further test will run. A hook may now end the process before `end`.
     end,
     passed,
     failed,
@@ -54,10 +55,12 @@ struct RunnerState {
 
   bool has_begun = false;
   bool is_running = false;
-  bool is_dry = false;  ///< This and the next two describe the latest run.
+  bool is_dry = false;  ///< This and the next three describe the latest run.
   bool is_buffering = false;
   bool is_aborted = false;
+  bool is_done = false;
   bool has_unnamed_error = false;
+  bool has_failed_fast = false;  ///< A failure has kept tests from running.
   std::vector<ReportedTest> failed = {};
 };
 

@@ -28,12 +28,24 @@ std::span<const RunnerPlugin> runner_plugins() {
                            node = "/dev/.plugins/node_modules/ordeal.cjs";
   static const RunnerPlugin plugins[] = {
       {LogPattern("^(python|pypy)[0-9.]*[dtm]?$"), kPythonPlugin, python + "/sitecustomize.py",
-       "PYTHONPATH", python, ':', LogPattern("^ [^ ]+( -[A-Za-z]+)* -[bBOqsuvP]*[EIS]")},
+       "PYTHONPATH", python, ':',
+       LogPattern("^ [^ ]+( -[bBOqsuvP]*([WX] ?[^ ]+)?)* -[bBOqsuvP]*[EIS]")},
       {LogPattern("^ruby[0-9.]*$"), kRubyPlugin, ruby, "RUBYOPT", "-r" + ruby, ' ',
-       LogPattern(" --disable[-=][^ ]*(rubyopt|all)")},
+       LogPattern("^ [^ ]+( -[CIr] [^ ]+| -[^ ]+)* --disable[-= ]([^ ]+,)?(rubyopt|all)[ ,]")},
       {LogPattern("^node(js)?$"), kNodePlugin, node, "NODE_OPTIONS", "--require " + node, ' ',
-       LogPattern(" --((experimental-)?(permission|policy)|frozen-intrinsics|build-snapshot)")}};
+       LogPattern(
+           " --((experimental-)?(permission|policy)|frozen-intrinsics|build-snapshot)[ =]")}};
   return plugins;
+}
+
+// Node.js takes NODE_OPTIONS from a file of `--env-file` only if the environment lacks it.
+bool may_read_node_options(sim::process::Host& host, const std::string& line) {
+  static const LogPattern option(" --env-file(-if-exists)?[= ]([^ ]+)(.*)");
+  const std::vector<std::string> parts = option.groups(line);
+  if (parts.empty()) return false;
+  const std::optional<std::string> text = host.read_file(parts[2]);
+  return (text ? text->find("NODE_OPTIONS") != text->npos : parts[1].empty()) ||
+         may_read_node_options(host, parts[3]);
 }
 
 }  // namespace
@@ -49,7 +61,8 @@ std::vector<std::string> load_runner_plugin(sim::process::Host& host,
   for (const std::string& each : program.environment) {
     if (each.starts_with(start)) own = each.substr(start.size());
   }
-  if (plugin->obstacle.match(' ' + joined(program.arguments, " ") + ' ' + own)) return {};
+  const std::string line = ' ' + joined(program.arguments, " ") + ' ' + own + ' ';
+  if (plugin->obstacle.match(line) || (own.empty() && may_read_node_options(host, line))) return {};
   if (!host.read_file(sim::process::kChannelFile)) host.write_file(sim::process::kChannelFile, "");
   if (!host.read_file(plugin->path)) host.write_file(plugin->path, std::string(plugin->source));
   return {start + plugin->value + (own.empty() ? "" : plugin->separator + own)};

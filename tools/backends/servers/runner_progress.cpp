@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "tools/backends/servers/prove_output.hpp"
+#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
@@ -86,8 +87,10 @@ void RunnerProgress::on_file_created(const std::string& path, int process) {
 
 void RunnerProgress::on_output(int number, std::string_view bytes, int process) {
   const auto entry = running_.find(process);
-  if (entry == running_.end() || entry->second.specs.empty()) return;
+  if (entry == running_.end() || !entry->second.is_runner()) return;
   Process& runner = entry->second;
+  if (number == kRedirected) append_output(runner.redirected_output, bytes);
+  if (runner.specs.empty()) return;
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
   runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
@@ -118,8 +121,8 @@ bool RunnerProgress::is_within_test(int process) const {
   for (int id = find_process_(process).parent; id != 0;) {
     const sim::process::RunningProcess ancestor = find_process_(id);
     const auto entry = running_.find(id);
-    if (ancestor.name == "ctest" || (entry != running_.end() && entry->second.state.is_running))
-      return true;
+    if (ancestor.name == "ctest") return true;
+    if (entry != running_.end() && entry->second.is_running_test()) return true;
     id = ancestor.parent;
   }
   return false;
@@ -131,6 +134,7 @@ bool RunnerProgress::on_event(RunnerEvent event, int process) {
   if (*runner.is_within_test) return false;
   if (runner.folder.empty()) runner.folder = find_process_(process).folder;
   runner.state.add(event);
+  has_failed_fast_ |= runner.state.has_failed_fast;
   if (!event.is_about_test()) return true;
   if (!event.file.empty())
     event.file = (std::filesystem::path(runner.folder) / event.file).lexically_normal();
@@ -174,6 +178,7 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
 }
 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
+  failed_step_ = {};
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Process& runner = entry.mapped();
@@ -189,8 +194,9 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
   count_run(runner);
   const bool has_died = has_ended_early(runner, child.status);
-  if (!child.status.is_success() && !has_died)
-    std::ranges::copy(runner.state.failed, std::back_inserter(final_failures_));
+  const bool is_step = runs_steps(child.parent_name) || runner.redirected_output.empty();
+  if (!child.status.is_success() && !has_died && is_step) failed_step_ = runner.state;
+  std::ranges::copy(failed_step_.failed, std::back_inserter(final_failures_));
   const bool has_passed = runner.state.has_begun && !runner.state.has_failed();
   if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
       !has_died) {
@@ -216,8 +222,11 @@ void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
     if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
     count_run(process);
     has_first_ended_early_ = has_ended_early(process, status);
-    if (!status.is_success() && !has_first_ended_early_ && process.state.has_failed())
-      final_failures_ = process.state.failed;
+    if (status.is_success() || has_first_ended_early_ || !process.state.has_failed()) continue;
+    final_failures_.clear();
+    failed_command_ = process.state;
+    failed_command_.has_unnamed_error |=
+        has_unlisted_failure(visible_lines(process.redirected_output), process.state.failed.size());
   }
 }
 
@@ -291,7 +300,7 @@ bool RunnerProgress::withholds_results(const Process& runner) const {
 }
 
 bool RunnerProgress::has_ended_early(const Process& runner, sim::process::ExitStatus status) const {
-  if (runner.state.is_running) return true;
+  if (runner.state.is_running && !runner.state.is_done) return true;
   if (!status.is_success()) return false;
   if (runner.state.has_begun) return runner.state.is_aborted;
   return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);
@@ -311,6 +320,11 @@ bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
     return std::ranges::any_of(
         specs, [&](const RunnerSpec* spec) { return spec->summary.match(line).has_value(); });
   });
+}
+
+// Among the runners without events, only a test binary of Go runs its tests in its own process.
+bool RunnerProgress::Process::is_running_test() const {
+  return state.is_running || std::ranges::count(specs, "go", &RunnerSpec::buffering_parent) != 0;
 }
 
 bool RunnerProgress::Process::writes_tap() const {

@@ -55,9 +55,15 @@ class RunnerProgress {
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
-  /// Returns the failed tests of a runner that has ended its run and has exited with a failure, if
-  /// no program has started since. An earlier step may be one that is meant to fail.
+  /// These return the state of a runner that has ended its run and has exited with a failure, or
+  /// else an empty one: of the command's own process, and of the step that has exited last.
+  const RunnerState& failed_command() const { return failed_command_; }
+  const RunnerState& failed_step() const { return failed_step_; }
+  /// Returns the failed tests of such steps, if no program has started since. An earlier step may
+  /// be one that is meant to fail.
   const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
+  /// See RunnerState::has_failed_fast.
+  bool has_failed_fast() const { return has_failed_fast_; }
 
   /// These describe the runners that have ended or printed a summary; see RunnerState::is_dry.
   bool has_dry_run() const { return has_dry_run_; }
@@ -97,6 +103,7 @@ class RunnerProgress {
     std::vector<Invocation> nested;
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
+    std::string redirected_output;  // All of it, unlike that in `streams`.
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;
@@ -105,6 +112,7 @@ class RunnerProgress {
     bool is_runner() const { return !specs.empty() || state.has_begun; }
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
+    bool is_running_test() const;
     bool writes_tap() const;
     UnsummarizedFailures failures() const;
   };
@@ -129,6 +137,9 @@ class RunnerProgress {
   std::vector<ReportedTest> prove_results_;
   std::vector<RunnerEvent> test_events_;
   std::vector<ReportedTest> final_failures_;
+  RunnerState failed_command_;
+  RunnerState failed_step_;
+  bool has_failed_fast_ = false;
   bool has_first_ended_early_ = false;
   bool has_dry_run_ = false;
   bool has_real_run_ = false;

@@ -10,7 +10,6 @@
 #include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/ruby_runners.hpp"
-#include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -288,9 +287,10 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
 }
 
-void TestOutput::add_omitted(const std::vector<ReportedTest>& tests) {
-  if (tests.size() <= failed.size()) return;
-  for (const ReportedTest& test : tests) {
+void TestOutput::add_omitted(const RunnerState& run) {
+  if (run.failed.size() <= failed.size()) return;
+  is_incomplete |= run.has_unnamed_error;
+  for (const ReportedTest& test : run.failed) {
     if (has_printed_test(failed, test)) continue;
     failed.push_back(test);
     cases.push_back(test);

@@ -13,6 +13,7 @@
 
 #include "protocols/api/property.hpp"
 #include "tools/backends/servers/go_parents.hpp"
+#include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/servers/test_scope.hpp"
@@ -51,9 +52,9 @@ struct TestOutput {
   std::vector<ReportedTest> failures_within(const TestOutput& prefix) const;
   /// Adds the failures of a runner that has not printed its summary.
   void add(const UnsummarizedFailures& unsummarized);
-  /// Adds the `tests` that are not in `failed`, if that is shorter. Otherwise, it may have them
-  /// under other names.
-  void add_omitted(const std::vector<ReportedTest>& tests);
+  /// Adds the failed tests of `run` that are not in `failed`, if that is shorter. Otherwise, it may
+  /// have them under other names.
+  void add_omitted(const RunnerState& run);
 
   std::vector<ReportedTest> cases;    ///< All results that are listed.
   std::vector<ReportedTest> failed;   ///< Without repetitions.

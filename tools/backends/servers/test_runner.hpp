@@ -62,6 +62,7 @@ class TestRunner final : public DeploymentPhase {
     Test* test;
     sim::Time began;
     sim::process::JobId job = 0;
+    std::optional<sim::Time> last_event = {};  // Of the plugin of a runner.
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
@@ -129,7 +130,8 @@ class TestRunner final : public DeploymentPhase {
   void note_unnamed_failure(const Execution& execution, const TestOutput& output);
   void excuse_by_outage(const Execution& execution, TestOutput output,
                         std::optional<sim::process::ExitStatus> status);
-  bool has_only_known_failures(const Test& test, const TestOutput& output) const;
+  bool are_known(const Test& test, const std::vector<ReportedTest>& failed) const;
+  void add_runner_events(const Execution& execution, TestOutput& output) const;
   void note_ignored_failure(const Execution& execution, TestOutput output, bool is_excused);
   bool report_failures(const Execution& execution, const TestOutput& output,
                        std::optional<sim::process::ExitStatus> status,

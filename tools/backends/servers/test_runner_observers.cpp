@@ -52,11 +52,12 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
     note_outage();
     execution.progress.on_output(stream, bytes, id);
   };
-  command.on_channel_write = [note_outage, &execution](std::string_view bytes, int process) {
+  command.on_channel_write = [this, note_outage, &execution](std::string_view bytes, int process) {
     note_outage();
     const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
-    if (event && execution.progress.on_event(*event, process))
-      execution.passed_runners.on_event(*event, process);
+    if (!event || !execution.progress.on_event(*event, process)) return;
+    execution.passed_runners.on_event(*event, process);
+    execution.last_event = world_.now();
   };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
     add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
@@ -122,7 +123,8 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   prepend(command.on_file_read, std::bind_front(&TestSteps::on_file_read, &steps));
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
-    const std::optional<int> code = steps.on_exit(child, recipe_target(child, host));
+    const std::optional<int> code =
+        steps.on_exit(child, recipe_target(child, host), execution.progress.failed_step());
     if (!code) return;
     host.mask_exit_code(child.id, *code);
     control_.announce(*test.node,

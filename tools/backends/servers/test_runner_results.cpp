@@ -103,17 +103,16 @@ void TestRunner::note_ignored_failure(const Execution& execution, TestOutput out
   const bool follows_outage = follows_server_failure(execution);
   if (follows_outage && !is_excused) note_unnamed_failure(execution, output);
   if (follows_outage) output.failed = unexplained_failures(execution, output);
-  if (is_excused || (follows_outage && output.failed.empty()) ||
-      has_only_known_failures(test, output))
+  if (is_excused || (follows_outage && output.failed.empty()) || are_known(test, output.failed))
     return void(caveats_.insert(text));
   suspicions_.emplace(text, kUnconfirmedFailureCode);
 }
 
-bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& output) const {
-  return !output.failed.empty() &&
-         std::ranges::all_of(output.failed, [&](const ReportedTest& failed) {
-           return control_.failures().is_known(test.name, key_of_test(failed));
-         });
+// Returns false if `failed` is empty.
+bool TestRunner::are_known(const Test& test, const std::vector<ReportedTest>& failed) const {
+  return !failed.empty() && std::ranges::all_of(failed, [&](const ReportedTest& each) {
+    return control_.failures().is_known(test.name, key_of_test(each));
+  });
 }
 
 TestOutput TestRunner::read_output_before_outage(const Execution& execution) const {
@@ -231,6 +230,30 @@ void TestRunner::drop_quoted_progress(const Execution& execution, TestOutput& ou
   });
 }
 
+// Completes `output` with the facts that only the plugins of the runners have reported.
+void TestRunner::add_runner_events(const Execution& execution, TestOutput& output) const {
+  const Test& test = *execution.test;
+  const RunnerProgress& progress = execution.progress;
+  if (printed_failures(execution.output, execution.make_folders, true).empty() ||
+      !output.failed.empty()) {
+    output.add_omitted(progress.failed_command());
+    // Known tests account only for a step whose exit code TestSteps has masked.
+    if (!are_known(test, progress.final_failures()))
+      output.add_omitted({.failed = progress.final_failures()});
+  }
+  output.has_failed_fast |= progress.has_failed_fast();
+  // A dry run may prepare other commands, or precede the command's own checks of a server.
+  const bool has_other_purpose =
+      (test.kind == Kind::first &&
+       std::ranges::any_of(tests_, [](const Test& each) { return each.kind != Kind::first; })) ||
+      (execution.last_event &&
+       contacts_.is_active(test.node->id(), *execution.last_event + sim::Duration{1}));
+  output.has_run_nothing |=
+      progress.has_only_dry_runs() && output.failed.empty() && !has_other_purpose;
+  output.has_run_nothing &= std::ranges::count(progress.test_events(), RunnerEvent::Kind::passed,
+                                               &RunnerEvent::kind) == 0;
+}
+
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
@@ -242,12 +265,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   }
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
-  if (printed_failures(execution.output, execution.make_folders, true).empty() ||
-      !output.failed.empty())
-    output.add_omitted(execution.progress.final_failures());
-  output.has_run_nothing |= execution.progress.has_only_dry_runs() && output.failed.empty();
-  output.has_run_nothing &= std::ranges::count(execution.progress.test_events(),
-                                               RunnerEvent::Kind::passed, &RunnerEvent::kind) == 0;
+  add_runner_events(execution, output);
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);
@@ -283,7 +301,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
     test.has_excused_failure = true;
     test.is_failing = !status || !other_failures.empty() || !output.explains_exit(status->code) ||
-                      !has_only_known_failures(test, output);
+                      !are_known(test, output.failed);
   } else if (!has_passed && follows_server_failure(execution)) {
     excuse_by_outage(execution, output, status);
   } else if (has_passed || report_failures(execution, output, status, other_failures)) {

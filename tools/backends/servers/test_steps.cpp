@@ -140,8 +140,9 @@ void TestSteps::add_results(const std::string& text) {
 }
 
 std::optional<int> TestSteps::on_exit(const ChildExit& child,
-                                      const std::optional<ExitCause>& target) {
-  const Process process = std::move(processes_[child.id]);
+                                      const std::optional<ExitCause>& target, RunnerState run) {
+  Process process = std::move(processes_[child.id]);
+  process.run = std::move(run);
   processes_.erase(child.id);
   processes_[child.parent].has_children = true;
   processes_[child.parent].is_script = runs_scripts(child.parent_name);
@@ -276,8 +277,9 @@ std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process&
   sim::Duration& last_failure = processes_[child.parent].last_failure_of_child;
   const bool is_in_failed_pipeline = std::exchange(last_failure, child.ended) > child.started &&
                                      !process.piped_input.empty() && !process.has_children;
-  if (text.empty() && process.reports.empty()) return std::nullopt;
-  const TestOutput own = read_(text, process.reports);
+  if (text.empty() && process.reports.empty() && !process.run.has_failed()) return std::nullopt;
+  TestOutput own = read_(text, process.reports);
+  own.add_omitted(process.run);
   // A wrapper such as make or npm reports the runner's failure last, but is older than the runner.
   if (own.cases.empty() && child.id == youngest_writer_ && child.id == last_writer_ &&
       !is_shell_utility(child.program.name) && !is_in_failed_pipeline)

@@ -39,9 +39,9 @@ class TestSteps {
   void on_file_created(const std::string& path, int process);
   void on_file_read(const std::string& path, int process);
   /// Returns the exit code that the parent of `child` must see instead of the real one, if any.
-  /// `target` is its recipe_target().
+  /// `target` is its recipe_target(), and `run` is RunnerProgress::failed_step().
   std::optional<int> on_exit(const sim::process::ChildExit& child,
-                             const std::optional<ExitCause>& target = {});
+                             const std::optional<ExitCause>& target = {}, RunnerState run = {});
 
   /// Returns the failed tests that a running process has reported, unless it may have read them
   /// from another step.
@@ -84,6 +84,7 @@ class TestSteps {
     std::string piped_input;
     std::set<std::string> reports;
     std::set<std::string> paths_read;
+    RunnerState run;  // Set at its exit.
     bool has_children = false;
     bool is_script = false;  // Set once a child has ended.
     sim::Duration last_failure_of_child{};

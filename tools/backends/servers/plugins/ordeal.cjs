@@ -57,6 +57,7 @@ function patchMocha(Runner) {
     } else if (event === "end") {
       if (runner._abort) send("abort");
       if (runner.failures > 0 && runner.suite.bail()) sendUnrun(runner);
+      send("done");
     } else if (event === "fail") {
       sendTest("failed", test);
     } else if (!isDry && (event === "pass" || event === "pending")) {
@@ -76,16 +77,40 @@ function patchMocha(Runner) {
   };
 }
 
+// Returns a copy of the `exported` of a module in which `name` has another value.
+function withExport(exported, name, value) {
+  const replaced = { [name]: { value, enumerable: true } };
+  return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(exported), ...replaced });
+}
+
 // Jest adds the results of a file to its totals in its first process. Returns the new exports.
 function patchJest(exported) {
-  function addResult(totals, file) {
+  return withExport(exported, "addResult", (totals, file) => {
+    const { ordealFailing = [] } = file;
+    delete file.ordealFailing;
     for (const test of file.testResults || []) {
-      const kind = test.status === "passed" || test.status === "failed" ? test.status : "skipped";
-      send(kind, [...test.ancestorTitles, test.title].join(" › "), "", file.testFilePath);
+      const name = [...test.ancestorTitles, test.title].join(" › ");
+      const hasPassed = test.status === "passed" && !test.failing && !ordealFailing.includes(name);
+      send(test.status === "failed" ? "failed" : hasPassed ? "passed" : "skipped", name, "", file.testFilePath);
     }
+    if (file.testExecError) send("error", require("path").relative("", file.testFilePath));
     return exported.addResult(totals, file);
-  }
-  return Object.create(exported, { addResult: { value: addResult, enumerable: true } });
+  });
+}
+
+// Before version 30, the results of Jest do not show test.failing(). Returns the new exports.
+function patchJestCircus(exported) {
+  const failingIn = (block, prefix) =>
+    block.children.flatMap((each) =>
+      each.children ? failingIn(each, `${prefix}${each.name} › `) : each.failing ? [prefix + each.name] : [],
+    );
+  return withExport(exported, "default", async (...values) => {
+    const result = await exported.default(...values);
+    const { global } = values[2];
+    const state = Object.getOwnPropertySymbols(global).find((each) => each.description === "JEST_STATE_SYMBOL");
+    if (state) result.ordealFailing = failingIn(global[state].rootDescribeBlock, "");
+    return result;
+  });
 }
 
 // Reports a test, a suite or a file of Vitest. Returns true if a test in it has passed.
@@ -111,6 +136,7 @@ function patchVitest(StateManager) {
       const project = file.projectName ? `|${file.projectName}| ` : "";
       sendVitestTask(file, project + file.name, file.filepath);
     }
+    if ([...states].some((state) => state.getUnhandledErrors().length > 0)) send("error");
   });
 }
 
@@ -219,6 +245,8 @@ Module.prototype._compile = function (source, file) {
     patchMocha(this.exports);
   } else if (/\/@jest\/test-result\/build\/index\.js$/.test(file)) {
     this.exports = patchJest(this.exports);
+  } else if (/\/jest-circus\/build\/legacy-code-todo-rewrite\/jestAdapter\.js$/.test(file) && this.exports.default) {
+    this.exports = patchJestCircus(this.exports);
   }
   return result;
 };

@@ -11,8 +11,11 @@ module OrdealPlugin
 
   @reporter = nil
   @process = nil
+  @has_created_test = false
 
   class << self
+    attr_writer :has_created_test
+
     # The runs that tests make themselves are not reported.
     def begin_run(reporter)
       return false if @reporter
@@ -39,7 +42,7 @@ module OrdealPlugin
 
     # Minitest runs nothing if no file requires minitest/autorun.
     def report_unrun_minitest
-      return if @process || !defined?(Minitest::Test)
+      return if @process || @has_created_test || !defined?(Minitest::Test)
       return if Minitest.class_variable_defined?(:@@installed_at_exit) &&
                 Minitest.class_variable_get(:@@installed_at_exit)
       types = Minitest::Runnable.runnables
@@ -53,6 +56,7 @@ module OrdealPlugin
       case NAME.bind(type).call
       when "RSpec::Core::Reporter" then type.prepend(RSpecReporter)
       when "Minitest::CompositeReporter" then type.prepend(MinitestReporter)
+      when "Minitest::Test" then type.prepend(MinitestTest)
       end
     end
   end
@@ -103,6 +107,13 @@ module OrdealPlugin
         metadata = example.metadata
         [example.full_description, metadata[:rerun_file_path], metadata[:location]]
       end
+    end
+  end
+
+  module MinitestTest
+    def initialize(*)
+      OrdealPlugin.has_created_test = true
+      super
     end
   end
 
@@ -162,6 +173,7 @@ module OrdealPlugin
   # The options -r of the command line are loaded before this file.
   patch(RSpec::Core::Reporter) if defined?(RSpec::Core::Reporter)
   patch(Minitest::CompositeReporter) if defined?(Minitest::CompositeReporter)
+  patch(Minitest::Test) if defined?(Minitest::Test)
   TracePoint.new(:class) { |point| patch(point.self) }.enable
   first_process = PID.call
   at_exit { report_unrun_minitest if $!.nil? && PID.call == first_process }

@@ -26,7 +26,7 @@ def send(kind, name="", suite="", path="", origin=""):
 
 
 def report_run(run):
-    """Returns the result of run(). An exception leaves the run without an end."""
+    """Returns the result of run(). Most exceptions leave the run without an end."""
     global running_process
     running_process = getpid()
     try:
@@ -34,6 +34,10 @@ def report_run(run):
         result = run()
         send("end")
         return result
+    except Exception as error:
+        if type(error).__name__ == "UsageError":  # pytest has rejected its arguments.
+            send("end")
+        raise
     finally:
         running_process = None
 
@@ -49,7 +53,8 @@ class PytestPlugin(object):
     def send(self, kind, test_id, location=("", ""), suffix=""):
         self.has_failed |= kind in ("failed", "error")
         name = self.config.cwd_relative_nodeid(test_id) + suffix
-        send(kind, name, "", "", "%s:%s" % (location[0], location[1]))
+        path = "%s/%s" % (self.config.rootdir, test_id.partition("::")[0])
+        send(kind, name, "", path, "%s:%s" % (location[0], location[1]))
 
     def pytest_sessionstart(self):
         if self.is_dry:
@@ -83,6 +88,9 @@ class PytestPlugin(object):
     def pytest_sessionfinish(self):
         for test_id, item in self.unrun.items() if self.has_failed else ():
             self.send("unrun", test_id, item.location)
+        send("done")
+
+    pytest_sessionfinish.pytest_impl = {"tryfirst": True}
 
 
 def patch_pytest(module):
@@ -107,6 +115,17 @@ def describe_unittest(test):
     code = getattr(getattr(method, "__wrapped__", method), "__code__", None)
     path = getattr(sys.modules.get(type(test).__module__), "__file__", None)
     return name, suite, path or "", "%s:%s" % (code.co_filename, code.co_firstlineno) if code else ""
+
+
+def is_never_awaited(test):
+    """Returns True if unittest passes a coroutine or a generator without running its body."""
+    base = sys.modules["unittest.case"].TestCase
+    code = getattr(getattr(test, getattr(test, "_testMethodName", ""), None), "__code__", None)
+    generator_flags = 0x20 | 0x80 | 0x200
+    return getattr(code, "co_flags", 0) & generator_flags and all(
+        getattr(type(test), name, None) is getattr(base, name, None)
+        for name in ("run", "_callTestMethod")
+    )
 
 
 def tests_in(suite):
@@ -134,22 +153,26 @@ class ResultObserver(object):
         self.suite = suite
         self.result = result
         self.last_failed = None
+        self.calls = 0
         self.methods = [
             name for name in self.KINDS if hasattr(result, name) and name not in vars(result)
         ]
 
     def observe(self, name, method):
         def observed(test, *details, **options):
-            if name != "addSubTest" or details[-1] is not None:
-                is_subtest = type(test).__name__ == "_SubTest"
-                self.send(self.KINDS[name], test.test_case if is_subtest else test)
-            return method(test, *details, **options)
+            self.calls = own_call = self.calls + 1
+            try:
+                return method(test, *details, **options)
+            finally:  # A method that has called another has changed the outcome.
+                if self.calls == own_call and (name != "addSubTest" or details[-1] is not None):
+                    is_subtest = type(test).__name__ == "_SubTest"
+                    self.send(self.KINDS[name], test.test_case if is_subtest else test)
 
         return observed
 
     def send(self, kind, test):
         if kind != "failed":
-            return send(kind, *describe_unittest(test))
+            return send("skipped" if is_never_awaited(test) else kind, *describe_unittest(test))
         send("error" if test is self.last_failed else kind, *describe_unittest(test))
         if self.last_failed is None and getattr(self.result, "failfast", False):
             for other in tests_in(self.suite):
