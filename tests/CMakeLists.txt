@@ -197,7 +197,7 @@ if(is_x86_64)
   ordeal_test(arm64 nightly ./dev arm64)
   ordeal_test(arm64/commands nightly sh -c
     "./dev build arm64 && PATH=$PWD/tests/arm64:$PATH tests/documents/run_document tests/arm64/commands.md")
-  ordeal_test(arm64/programs nightly ./dev arm64 machine tests/documents/run_document tests/arm64/programs.md)
+  ordeal_test(arm64/programs nightly ./dev machine arm64 tests/documents/run_document tests/arm64/programs.md)
 endif()
 
 # Check the golden digests under another locale and memory layout, and nightly with all builds.

@@ -83,7 +83,7 @@ struct Command {
   /// Called with the absolute path of each file that is opened with O_CREAT or gets a new name.
   /// Unlike the others, it runs during the system call, and must only record the path.
   std::function<void(const std::string& path, int process)> on_file_created = {};
-  /// Likewise, for each read(2) from a file of the file system.
+  /// Likewise, for each read(2) from a file of the file system, and each source that Ruby opens.
   std::function<void(const std::string& path, int process)> on_file_read = {};
   /// Likewise, whenever a process begins a program, including the first one, whose `parent` is 0.
   std::function<void(const ExecutedProgram&, int process, int parent)> on_program_start = {};

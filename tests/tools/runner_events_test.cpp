@@ -52,6 +52,42 @@ TEST_CASE("a runner has died if it exits within a run, or succeeds after it has 
   CHECK(has_died("begin,abort,end", 0));
   CHECK_FALSE(has_died("begin,failed|a,abort,end", 1));
   CHECK_FALSE(has_died("begin,passed|a,end", 0));
+  CHECK_FALSE(has_died("begin,passed|a,done", 0));
+  CHECK(has_died("begin,abort,done", 0));
+}
+
+TEST_CASE("the summary of node --test does not account for a file that has ended early") {
+  const auto has_died = [](const std::string& events, int code) {
+    RunnerProgress progress;
+    const sim::process::ExecutedProgram file{"node", {"node", "a.js"}, {"NODE_TEST_CONTEXT=child"}};
+    progress.on_program_start({"node", {"node", "--test"}}, 1, 0);
+    progress.on_program_start(file, 2, 1);
+    for (const RunnerEvent& event : events_of(events)) progress.on_event(event, 2);
+    progress.on_child_exit({.id = 2, .status = {code}, .program = file, .parent = 1});
+    progress.on_output(1, "# tests 1\n", 1);
+    return progress.failures().has_died;
+  };
+  CHECK(has_died("begin", 0));
+  CHECK(has_died("begin,failed|a", 1));
+  CHECK_FALSE(has_died("begin,error", 1));
+}
+
+TEST_CASE("a run has failed fast if it omits a test after a failure") {
+  CHECK(progress_after("begin,failed|a,unrun|b,end").has_failed_fast());
+  CHECK(progress_after("begin,failed|a,abort,end").has_failed_fast());
+  CHECK_FALSE(progress_after("begin,failed|a,skipped|b,end").has_failed_fast());
+}
+
+TEST_CASE("omitted tests do not explain an error outside them") {
+  const auto explains = [](const std::string& events) {
+    RunnerProgress progress = progress_after(events);
+    progress.on_child_exit({.id = 2, .status = {1}});
+    TestOutput output;
+    output.add_omitted(progress.failed_step());
+    return output.explains_exit(1);
+  };
+  CHECK(explains("begin,failed|a,end"));
+  CHECK_FALSE(explains("begin,failed|a,error,end"));
 }
 
 TEST_CASE("the events of a run that hangs name its failures, whatever its output") {
@@ -115,6 +151,10 @@ TEST_CASE("an event has the names that the formats of its runner print") {
   CHECK(is_printed_as({"A#test_a"}, {"Minitest::Result#test_a"}));
   CHECK(is_printed_as({"t/a.py::A::test_a"}, {"A::test_a"}));
   CHECK(is_printed_as({"a.yaml::row 1"}, {"a.yaml::row"}));
+  CHECK(is_printed_as({"|web| a.js > A > keeps"}, {"A > keeps", "a.js"}));
+  CHECK(is_printed_as({"#keeps", "#A"}, {"\\#keeps", "\\#A"}));
+  CHECK_FALSE(events_of("passed|keeps||||the root suite").front().concerns("keeps", "A"));
+  CHECK_FALSE(is_printed_as({"t/a.js > keeps"}, {"keeps", "a.js"}));
   CHECK_FALSE(is_printed_as({"keeps", "A"}, {"keeps", "B"}));
   CHECK_FALSE(is_printed_as({"A › keeps"}, {"keeps"}));
   CHECK_FALSE(is_printed_as({"t/a.py::test_a"}, {"a.py::test_a"}));

@@ -377,7 +377,10 @@ int Tracee::continue_to_stop(int signal) const {
     if (!log || !WIFSTOPPED(status) || WSTOPSIG(status) != kCallStop) return status;
     __ptrace_syscall_info stop{};
     ::ptrace(PTRACE_GET_SYSCALL_INFO, id_, sizeof stop, &stop);
-    if (stop.op == PTRACE_SYSCALL_INFO_EXIT) log->on_exit(stop.exit.rval);
+    if (stop.op == PTRACE_SYSCALL_INFO_EXIT) {
+      log->on_exit(stop.exit.rval);
+      TracerThread::repeat_due_interrupt();
+    }
     if (stop.op == PTRACE_SYSCALL_INFO_ENTRY)
       log->on_entry({stop.entry.nr, std::to_array(stop.entry.args)});
   }

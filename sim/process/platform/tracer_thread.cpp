@@ -32,6 +32,7 @@ struct Watch {
   volatile int ticks = 0;  // Since begin_watch().
   volatile std::uint64_t first_processor_ns = 0;
   volatile std::int64_t allowed_ns = 0;
+  volatile std::int64_t due_after_ns = 0;  // Set even if the thread could not be interrupted.
   volatile std::int64_t interrupted_after_ns = 0;
   // The bound on the processor time of this thread plus the running one, or 0.
   volatile std::uint64_t processor_limit_ns = 0;
@@ -54,6 +55,7 @@ std::uint64_t processor_ns(pid_t thread) {
 
 // An interrupt of a thread that has already stopped would be left over for its next system call.
 void interrupt_running_thread(Duration computed) {
+  watch.due_after_ns = computed.count();
   unsigned long message = 0;
   if (::ptrace(PTRACE_GETEVENTMSG, watch.running, 0, &message) == 0) return;
   watch.interrupted_after_ns = computed.count();
@@ -67,7 +69,7 @@ void on_watchdog_tick(int) {
       processor_ns(::gettid()) + used_ns > watch.processor_limit_ns) {
     watch.is_over_time_limit = true;
   }
-  // An interrupt is repeated, because any other stop cancels it, such as one for the log of calls.
+  // An interrupt is repeated, because any other stop cancels it.
   if (watch.running != 0) {
     if (watch.ticks == 0) watch.first_processor_ns = used_ns;
     watch.ticks = watch.ticks + 1;
@@ -207,8 +209,15 @@ void TracerThread::begin_watch(pid_t id, Duration processor_time) {
   }
   watch.ticks = 0;
   watch.allowed_ns = processor_time.count();
+  watch.due_after_ns = 0;
   watch.interrupted_after_ns = 0;
   watch.running = id;
+}
+
+void TracerThread::repeat_due_interrupt() {
+  if (watch.running == 0 || watch.due_after_ns == 0) return;
+  watch.interrupted_after_ns = watch.due_after_ns;
+  ::ptrace(PTRACE_INTERRUPT, watch.running, 0, 0);
 }
 
 Duration TracerThread::end_watch() {

@@ -42,6 +42,10 @@ class TracerThread {
   /// Notifies the watchdog that the traced thread `id` is about to run, and may use about
   /// `processor_time`.
   static void begin_watch(pid_t id, Duration processor_time);
+  /// Interrupts the watched thread as soon as it resumes, if the watchdog has tried that. A thread
+  /// that stops very often may be stopped at each of the watchdog's own attempts.
+  /// REQUIRES: the thread is stopped at the exit of a system call.
+  static void repeat_due_interrupt();
   /// Returns zero unless the watchdog has interrupted the thread since begin_watch(), and then the
   /// processor time that the thread has used, or kBlockedLimit.
   static Duration end_watch();

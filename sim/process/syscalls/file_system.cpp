@@ -95,6 +95,18 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
   return call.install(descriptor, file);
 }
 
+// Since version 3.4, Ruby maps its source files, and a private mapping does not stop the process.
+Result open_for_reading(Call& call, Path path) {
+  const auto& notify = call.process.job->command.on_file_read;
+  if (!notify || !call.process.program.name.starts_with("ruby"))
+    return call.file_system.has_fifos ? call.tracee.execute()
+                                      : kNative;  // open_fifo() may make calls.
+  const Result descriptor = call.tracee.execute();
+  if (descriptor >= 0 && path.text().ends_with(".rb"))
+    notify(call.tracee.path_of(static_cast<int>(descriptor)), call.process.id);
+  return descriptor;
+}
+
 Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
   if (auto& damaged = call.file_system.damaged_files; !damaged.empty()) {
     const auto name = call.kernel.sandbox.name_on_disk(resolved(call, {folder, path}));
@@ -104,8 +116,7 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
   if (const std::optional<Result> opened = open_fifo(call, {folder, path}, flags)) return *opened;
   // With O_PATH, Linux ignores the access mode, O_CREAT and O_TRUNC.
   if ((flags & O_PATH) != 0 || (flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY)
-    return call.file_system.has_fifos ? call.tracee.execute()
-                                      : kNative;  // open_fifo() may make calls.
+    return open_for_reading(call, path);
   return open_for_writing(call, {folder, path}, flags, mode);
 }
 

@@ -507,7 +507,7 @@ pass_with_no_tests_after_folder_moved:
       {"name": "app", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js --ci --passWithNoTests"}, "jest": {"testMatch": ["<rootDir>/tests/**/*.js"]}}
     test/a.js: |
       test("adds", () => { expect(1).toBe(2); });
-  expect: not pass
+  expect: broken
 
 ignored_file_with_new_namesake:
   command: node $MODULES/jest/bin/jest.js
@@ -662,3 +662,29 @@ github_actions_summary_fix:
     lib.js: |
       exports.add = (a, b) => a + b;
   expect: fixed
+
+collect_tests:
+  source: 'Jest 30: --collectTests reports the tests as passed without running them'
+  command: node $NEWEST/jest/bin/jest.js --collectTests
+  files:
+    package.json: |
+      {}
+    a.test.js: |
+      test('old',()=>{expect(1).toBe(2)});
+      test('fine',()=>{});
+  expect: broken
+
+global_teardown_fails_beside_known:
+  source: the global tear-down throws after the summary
+  command: node $NEWEST/jest/bin/jest.js --globalTeardown ./g.js
+  files:
+    package.json: |
+      {}
+    g.js: |
+      module.exports=()=>{throw new Error('leak')}
+    a.test.js: |
+      test('old',()=>{expect(1).toBe(2)});
+      test('fine',()=>{});
+  known:
+  - subject: '*old*'
+  expect: not pass

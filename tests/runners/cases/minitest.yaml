@@ -804,7 +804,7 @@ helper_forgets_autorun_so_nothing_runs:
         def test_left; assert_equal "a", trim(" a"); end
         def test_right; assert_equal "a", trim("a "); end
       end
-  expect: not pass
+  expect: broken
 
 isolated_files_without_plugins_or_ambient_json:
   source: the test:isolated Rakefile task of Rails components (ruby -w for each file), with MT_NO_PLUGINS and a check that the library
@@ -1061,4 +1061,32 @@ setup_loads_helper:
     cart_test.rb: |
       require_relative "helper"
       require "minitest/autorun"
+  expect: pass
+
+after_run_raises_beside_known:
+  source: a final hook raises after the summary
+  command: ruby a_test.rb
+  files:
+    a_test.rb: |
+      require 'minitest/autorun'
+      class A < Minitest::Test
+        def test_fine; end
+        def test_old; assert false; end
+      end
+      Minitest.after_run { raise 'leak' }
+  known:
+  - subject: '*old*'
+  expect: not pass
+
+script_aborts_at_known_failure:
+  source: a script runs Minitest itself, and reports its result
+  command: ruby run.rb
+  files:
+    run.rb: |
+      require "minitest"
+      class CartTest < Minitest::Test
+        def test_known; flunk; end
+      end
+      abort "the tests have failed" unless Minitest.run
+  known: [{subject: '*test_known'}]
   expect: pass

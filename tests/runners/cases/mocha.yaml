@@ -1027,3 +1027,46 @@ bail_in_script_with_own_reporter:
       it("known", () => { throw new Error("a"); }); it("new", () => { throw new Error("b"); });
   known: [{subject: '*known'}]
   expect: not pass
+
+dry_run_of_version_12:
+  source: Mocha 12 consists of ES modules
+  command: node $NEWEST/mocha/bin/mocha.js
+  files:
+    .mocharc.json: |
+      {"dry-run":true}
+    test/a.js: |
+      describe('s',()=>{it('fine',()=>{});it('old',function(){throw new Error('x')});})
+  expect: broken
+
+fix_in_version_12:
+  source: Mocha 12 consists of ES modules
+  command: node $NEWEST/mocha/bin/mocha.js
+  files:
+    test/a.js: |
+      describe('s',()=>{it('fine',()=>{});it('old',function(){throw new Error('x')});})
+  edit:
+    test/a.js: |
+      describe('s',()=>{it('fine',()=>{});it('old',function(){});})
+  expect: fixed
+
+dry_run_lists_guarded_test:
+  source: 'Mocha 12: TAP lists the tests of a dry run as passed'
+  command: node $NEWEST/mocha/bin/mocha.js -R tap
+  files:
+    test/a.js: |
+      describe('s',()=>{it('fine',()=>{});it('old',function(){throw new Error('x')});})
+  edit:
+    .mocharc.json: '{"dry-run":true}'
+  expect: not fixed
+
+global_teardown_fails_beside_known:
+  source: the global tear-down throws after the summary
+  command: node $NEWEST/mocha/bin/mocha.js -r ./g.js
+  files:
+    g.js: |
+      exports.mochaGlobalTeardown=()=>{throw new Error('leak')}
+    test/a.js: |
+      it('fine',()=>{});it('old',()=>{throw new Error('x')});
+  known:
+  - subject: '*old*'
+  expect: not pass

@@ -515,3 +515,81 @@ run_api_fix:
     lib.js: |
       exports.add = (a, b) => a + b;
   expect: fixed
+
+exit_with_options_in_env_file_of_subfolder:
+  source: 'Node.js docs, --env-file: a package of a workspace has its own file'
+  command: [sh, -c, 'cd api && node --env-file .env --test a.test.js']
+  files:
+    api/.env: |
+      NODE_OPTIONS="--require ./setup.js"
+    api/setup.js: |
+      global.stop = () => process.exit(0);
+    api/a.test.js: |
+      const { test } = require("node:test");
+      test("first", () => new Promise((resolve) => setTimeout(resolve, 100)));
+      test("stops", async () => { await new Promise((resolve) => setTimeout(resolve, 100)); stop(); });
+  expect: inconclusive
+
+exit_before_first_test:
+  source: a file exits while it is loaded, beside one that passes
+  command: node --test
+  files:
+    b.test.js: |
+      const {test,describe,it,before,after,afterEach,beforeEach}=require('node:test');const assert=require('assert');
+      test('fine',()=>{});
+    a.test.js: |
+      const {test,describe,it,before,after,afterEach,beforeEach}=require('node:test');const assert=require('assert');
+      process.exit(0);test('fresh',()=>{assert.equal(3,4)});
+  expect: not pass
+
+body_removed:
+  source: a test without a function passes
+  command: node --test
+  files:
+    a.test.js: |
+      const {test,describe,it,before,after,afterEach,beforeEach}=require('node:test');const assert=require('assert');
+      test('fine',()=>{});
+      test('old',()=>{assert.equal(1,2)});
+  edit:
+    a.test.js: |-
+      const {test,describe,it,before,after,afterEach,beforeEach}=require('node:test');const assert=require('assert');
+      test('fine',()=>{});
+      test('old');
+  expect: not fixed
+
+force_exit_before_later_test:
+  source: 'Node.js docs, --test-force-exit: the process ends when the known tests have, during a top-level await'
+  command: node --test --test-force-exit
+  files:
+    a.test.mjs: |
+      import { test } from "node:test";
+      test("first", () => {});
+      await new Promise((resolve) => setTimeout(resolve, 200));
+      test("later", () => { throw new Error("wrong"); });
+  expect: not pass
+
+exit_in_final_hook:
+  source: a hook ends the process, because a client keeps a connection
+  command: node --test
+  files:
+    a.test.js: |
+      const { after, describe, it } = require("node:test");
+      describe("Cart", () => {
+        after(() => process.exit(0));
+        it("adds", () => {});
+      });
+  expect: pass
+
+namesake_added_in_other_file:
+  source: the guarded test is deleted, and another file gains one with its title
+  command: node --test
+  files:
+    a.test.js: |
+      const { test } = require("node:test");
+      test("adds", () => { throw new Error("wrong"); });
+  edit:
+    a.test.js: |
+      require("node:test").test("other", () => {});
+    b.test.js: |
+      require("node:test").test("adds", () => {});
+  expect: not fixed

@@ -1156,7 +1156,7 @@ marker_selects_nothing_and_status_is_cleared:
       pytestmark = pytest.mark.integration
       def test_get(): assert 404 == 200
       def test_put(): pass
-  expect: not pass
+  expect: broken
 
 fixture_holds_open_json_and_clock_mocked:
   source: 'pytest-dev/pytest#2180 and #10787: fixtures that patch builtins and os stay active while reports are made'

@@ -978,3 +978,14 @@ json_fail_fast_set_in_helper:
       RSpec.describe("Cart") { it("known") { expect(1).to eq 2 }; it("new") { expect(1).to eq 3 } }
   known: [{subject: '*known'}]
   expect: not pass
+
+at_exit_raises_beside_known:
+  source: a final hook raises after the summary
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      at_exit { raise 'leak' }
+      RSpec.describe('s'){it('fine'){};it('old'){raise 'x'}}
+  known:
+  - subject: '*old*'
+  expect: not pass

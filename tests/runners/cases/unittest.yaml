@@ -1208,3 +1208,17 @@ result_class_turns_errors_into_skips:
       unittest.main(testRunner=unittest.TextTestRunner(resultclass=Result))
   known: [{subject: test_known}]
   expect: pass
+
+exception_after_run_beside_known:
+  source: 'Django: teardown_databases() raises, and buffered output follows the traceback'
+  command: /usr/bin/python3 run.py
+  files:
+    run.py: |
+      import atexit, unittest
+      class A(unittest.TestCase):
+          def test_known(self): self.fail()
+      atexit.register(print, "Found 1 test")
+      unittest.main(exit=False)
+      raise ValueError("the database is busy")
+  known: [{subject: test_known}]
+  expect: not pass

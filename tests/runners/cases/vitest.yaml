@@ -402,3 +402,18 @@ only_on_a_sibling:
       describe("sum", () => { it("adds", () => { expect(add(1, 2)).toBe(3); }); });
       describe.only("identity", () => { it("adds", () => { expect(add(1, 0)).toBe(1); }); });
   expect: not fixed
+
+global_teardown_fails_beside_known:
+  source: the global tear-down sets the exit code, and throws
+  command: node $NEWEST/vitest/vitest.mjs run --globals
+  files:
+    a.test.js: |
+      test('old',()=>{expect(1).toBe(2)});
+      test('fine',()=>{});
+    vitest.config.mjs: |
+      export default {test:{globalSetup:'./g.mjs'}}
+    g.mjs: |
+      export function teardown(){process.exitCode=1;throw new Error('leak')}
+  known:
+  - subject: '*old*'
+  expect: not pass

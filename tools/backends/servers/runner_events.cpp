@@ -21,8 +21,8 @@ bool is_spelled_as(const std::string& title, const std::string& printed) {
 
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
-  constexpr std::string_view kKinds[] = {"begin",  "dry",    "buffer",  "abort", "done", "end",
-                                         "passed", "failed", "skipped", "unrun", "error"};
+  constexpr std::string_view kKinds[] = {"begin", "dry",    "buffer", "abort",   "done",  "end",
+                                         "crash", "passed", "failed", "skipped", "unrun", "error"};
   std::vector<std::string> fields = split_at(bytes, '\0');
   constexpr std::size_t kFixedFields = 5;
   fields.resize(std::max(fields.size(), kFixedFields));
@@ -54,6 +54,7 @@ void RunnerState::add(const RunnerEvent& event) {
   is_dry |= event.kind == dry;
   is_buffering |= event.kind == buffer;
   is_aborted |= event.kind == abort;
+  has_crashed |= event.kind == crash;
   is_done |= event.kind == done;
   has_failed_fast |= event.kind == unrun || (event.kind == abort && has_failed());
   if (event.test.result != ReportedTest::Result::failed) return;

@@ -23,6 +23,7 @@ struct RunnerEvent {
     abort,   ///< The run will end before its last test.
     done,    ///< No further test will run. A hook may now end the process before `end`.
     end,
+    crash,  ///< An uncaught error has followed a failed run, whose exit code hides it.
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.
@@ -60,6 +61,7 @@ struct RunnerState {
   bool is_aborted = false;
   bool is_done = false;
   bool has_unnamed_error = false;
+  bool has_crashed = false;
   bool has_failed_fast = false;  ///< A failure has kept tests from running.
   std::vector<ReportedTest> failed = {};
 };

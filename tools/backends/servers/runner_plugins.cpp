@@ -1,6 +1,8 @@
 #include "tools/backends/servers/runner_plugins.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <optional>
 #include <span>
 
 #include "tools/backends/servers/runner_plugins_text.hpp"
@@ -38,14 +40,35 @@ std::span<const RunnerPlugin> runner_plugins() {
   return plugins;
 }
 
-// Node.js takes NODE_OPTIONS from a file of `--env-file` only if the environment lacks it.
-bool may_read_node_options(sim::process::Host& host, const std::string& line) {
-  static const LogPattern option(" --env-file(-if-exists)?[= ]([^ ]+)(.*)");
-  const std::vector<std::string> parts = option.groups(line);
-  if (parts.empty()) return false;
-  const std::optional<std::string> text = host.read_file(parts[2]);
-  return (text ? text->find("NODE_OPTIONS") != text->npos : parts[1].empty()) ||
-         may_read_node_options(host, parts[3]);
+std::optional<std::string> value_of(const std::string& variable,
+                                    const std::vector<std::string>& entries) {
+  std::optional<std::string> value;
+  for (const std::string& each : entries) {
+    if (each.starts_with(variable + '=')) value = each.substr(variable.size() + 1);
+  }
+  return value;
+}
+
+// Node.js takes NODE_OPTIONS from the files of `--env-file` only if the environment lacks it.
+// Returns that value, which may be empty, or nullopt if a file cannot be found.
+std::optional<std::string> node_options_in_files(sim::process::Host& host,
+                                                 const sim::process::ExecutedProgram& program) {
+  static const LogPattern option("^--env-file(-if-exists)?(=(.*))?$"),
+      setting("^ *(export +)?NODE_OPTIONS *= *(\"([^\"]*)|'([^']*)|([^\"' #\r][^#\r]*))");
+  const std::filesystem::path folder = value_of("PWD", program.environment).value_or("");
+  const std::vector<std::string>& arguments = program.arguments;
+  std::string options;
+  for (std::size_t i = 1; i < arguments.size(); ++i) {
+    const std::vector<std::string> parts = option.groups(arguments[i]);
+    if (parts.empty() || (parts[2].empty() && i + 1 == arguments.size())) continue;
+    const auto text = host.read_file(folder / (parts[2].empty() ? arguments[i + 1] : parts[3]));
+    if (!text && parts[1].empty()) return std::nullopt;
+    for (const std::string& line : split_at(text.value_or(""), '\n')) {
+      if (const auto value = setting.groups(line); !value.empty())
+        options = value[3] + value[4] + value[5];
+    }
+  }
+  return options;
 }
 
 }  // namespace
@@ -56,16 +79,13 @@ std::vector<std::string> load_runner_plugin(sim::process::Host& host,
     return each.interpreter.match(program.name).has_value();
   });
   if (plugin == runner_plugins().end()) return {};
-  const std::string start = plugin->variable + '=';
-  std::string own;
-  for (const std::string& each : program.environment) {
-    if (each.starts_with(start)) own = each.substr(start.size());
-  }
-  const std::string line = ' ' + joined(program.arguments, " ") + ' ' + own + ' ';
-  if (plugin->obstacle.match(line) || (own.empty() && may_read_node_options(host, line))) return {};
+  std::optional<std::string> own = value_of(plugin->variable, program.environment);
+  if (!own) own = plugin->variable == "NODE_OPTIONS" ? node_options_in_files(host, program) : "";
+  if (!own || plugin->obstacle.match(' ' + joined(program.arguments, " ") + ' ' + *own + ' '))
+    return {};
   if (!host.read_file(sim::process::kChannelFile)) host.write_file(sim::process::kChannelFile, "");
   if (!host.read_file(plugin->path)) host.write_file(plugin->path, std::string(plugin->source));
-  return {start + plugin->value + (own.empty() ? "" : plugin->separator + own)};
+  return {plugin->variable + '=' + plugin->value + (own->empty() ? "" : plugin->separator + *own)};
 }
 
 }  // namespace ordeal::tools

@@ -300,7 +300,7 @@ bool RunnerProgress::withholds_results(const Process& runner) const {
 }
 
 bool RunnerProgress::has_ended_early(const Process& runner, sim::process::ExitStatus status) const {
-  if (runner.state.is_running && !runner.state.is_done) return true;
+  if (runner.state.has_crashed || (runner.state.is_running && !runner.state.is_done)) return true;
   if (!status.is_success()) return false;
   if (runner.state.has_begun) return runner.state.is_aborted;
   return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);

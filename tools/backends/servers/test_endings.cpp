@@ -175,6 +175,10 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
       "^FAILED .*unexpected successes=|"                                                // unittest
       " errors? occurred outside of examples$|is below the expected minimum coverage|"  // RSpec
       "^(Jest|ERROR): .*[Cc]overage.*threshold|^Vitest caught [0-9]+ unhandled|"
+      "^Error: Jest: Got error running globalTeardown|^\\[mocha] global teardown failed|"
+      "^error during (close|global teardown) |"  // Vitest
+      "^(#|ℹ) (Error: .* coverage does not meet|(Warning:|Error: A resource) .*asynchronous "
+      "activity)|"                                  // Node.js
       "^ERROR: [0-9]+ leaked mock objects? found|"  // GoogleMock
       "^FAIL\t.*\\[(build|setup) failed]$");        // Go
   static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]"),

@@ -94,8 +94,8 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
     return test.result == ReportedTest::Result::passed && !is_file_without_tests(test, files);
   };
   if (!is_node_empty && std::ranges::any_of(report.cases, is_evidence)) return false;
-  bool is_empty =
-      (report.is_present && !has(patterns.node_dots)) || is_node_empty || has(patterns.no_tests);
+  bool is_empty = (report.is_present && !has(patterns.node_dots)) || is_node_empty ||
+                  has(patterns.no_tests) || files.has_only_skips;
   std::uint64_t count = 0;  // The number of tests that unittest has found.
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns.totals) {

@@ -77,6 +77,7 @@ struct TestFiles {
   FileReader read = {};
   TestPredicate has_run = {};      ///< True if an event of a runner names the test.
   SourceReader read_sources = {};  ///< See TestSources::read_all().
+  bool has_only_skips = false;     ///< There are events about tests, and each is a skip.
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

@@ -74,13 +74,17 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
                                    const std::set<std::string>& reports) const {
   const std::vector<std::string> no_lines;
   const TestSources sources(execution.sources, no_lines, file_reader(*execution.test));
+  const std::vector<RunnerEvent>& events = execution.progress.test_events();
+  const auto is_skip = [](const RunnerEvent& each) {
+    return each.kind == RunnerEvent::Kind::skipped;
+  };
   const auto has_run = [&](const TestScope& test) {
-    return std::ranges::any_of(execution.progress.test_events(), [&](const RunnerEvent& each) {
-      return each.test.name == test.name;
-    });
+    return std::ranges::any_of(
+        events, [&](const RunnerEvent& each) { return each.test.name == test.name; });
   };
   const TestFiles files{reports, file_reader(*execution.test), has_run,
-                        std::bind_front(&TestSources::read_all, &sources)};
+                        std::bind_front(&TestSources::read_all, &sources),
+                        !events.empty() && std::ranges::all_of(events, is_skip)};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;

@@ -4,7 +4,7 @@
 
 const Module = require("module");
 const { AsyncResource } = require("async_hooks");
-const { closeSync, constants, openSync, writeSync } = require("fs"); // Tests replace these.
+const { closeSync, constants, openSync, readFileSync, writeSync } = require("fs"); // Tests replace these.
 
 const ownOptions = (process.env.NODE_OPTIONS || "").replace(`--require ${__filename}`, "").trim();
 if (ownOptions) process.env.NODE_OPTIONS = ownOptions;
@@ -90,7 +90,8 @@ function patchJest(exported) {
     delete file.ordealFailing;
     for (const test of file.testResults || []) {
       const name = [...test.ancestorTitles, test.title].join(" › ");
-      const hasPassed = test.status === "passed" && !test.failing && !ordealFailing.includes(name);
+      const isExempt = test.wouldRun || test.failing || ordealFailing.includes(name);
+      const hasPassed = test.status === "passed" && !isExempt;
       send(test.status === "failed" ? "failed" : hasPassed ? "passed" : "skipped", name, "", file.testFilePath);
     }
     if (file.testExecError) send("error", require("path").relative("", file.testFilePath));
@@ -164,6 +165,8 @@ function awaitVitest() {
   };
 }
 
+const isNodeTestCommand = process.execArgv.includes("--test");
+const isNodeTestFile = Boolean(process.env.NODE_TEST_CONTEXT);
 const isSuite = (test) => test.constructor.name === "Suite";
 
 // Returns the kind of event for a test or a suite of node:test, or null if only its subtests failed.
@@ -171,68 +174,105 @@ function kindOfNodeTest(test, path) {
   const isExempt = (each) => each.skipped || each.isTodo || each.filtered || each.expectFailure;
   if (path.some(isExempt) || test.passedAttempt !== undefined) return "skipped";
   if (!test.passed) return test.error && test.error.failureType === "subtestsFailed" ? null : "failed";
+  if (!isSuite(test) && (test.fn === Function.prototype || test.fn.name === "noop")) return "skipped";
   const hasRun = (each) => kindOfNodeTest(each, [each]) === "passed";
   return !isSuite(test) || test.subtests.some(hasRun) ? "passed" : "skipped";
 }
 
-// Returns a function that must receive each test and suite as it is declared. `node --test` has a
-// FileTest for each of its child processes, which report their own runs.
-function patchNodeTest(Test) {
-  const { postRun } = Test.prototype;
-  const open = new Set();
-  let hasBegun = false;
-  let hasFailed = false;
+// Follows the run of node:test in this process. `node --test` has a FileTest for each of its child
+// processes, which report their own runs.
+const nodeRun = {
+  open: new Set(), // The tests and suites without a result.
+  declared: 0,
+  hasFailed: false,
+  isOver: false,
 
-  function sendTest(test) {
+  patch(Test) {
+    const { diagnostic, postRun } = Test.prototype;
+    Test.prototype.postRun = function () {
+      const result = postRun.apply(this, arguments);
+      if (nodeRun.open.delete(this)) nodeRun.sendTest(this);
+      if (this.name === "<root>" && !this.parent) nodeRun.end();
+      return result;
+    };
+    Test.prototype.diagnostic = function (message) {
+      // No reporter shows an error of the global tear-down.
+      if (nodeRun.isOver && process.exitCode && !this.parent && /^Error: /.test(message)) send("crash");
+      return diagnostic.apply(this, arguments);
+    };
+  },
+
+  add(test) {
+    if (test.constructor.name === "FileTest") return;
+    if (this.declared++ === 0) {
+      send("begin");
+      this.awaitExit();
+    }
+    this.open.add(test);
+  },
+
+  end() {
+    this.open.clear();
+    this.isOver = true;
+  },
+
+  sendTest(test) {
     const path = [];
     for (let each = test; each.parent; each = each.parent) path.unshift(each);
     const kind = kindOfNodeTest(test, path);
     if (kind === null) return;
-    hasFailed = hasFailed || kind === "failed";
+    this.hasFailed = this.hasFailed || kind === "failed";
     const suite = path.slice(0, -1).map((each) => each.name).join(" > ");
-    const file = process.env.NODE_TEST_CONTEXT ? process.argv[1] : (path[0].loc || {}).file;
+    const file = isNodeTestFile ? process.argv[1] : (path[0].loc || {}).file;
     send(kind, test.name, suite, file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
-  }
+  },
+
+  // Returns true if process.exit() has kept the program from declaring its tests.
+  hasUndeclaredTests() {
+    if (!/ process\.exit /.test(new Error().stack)) return false;
+    if (isNodeTestCommand) return !this.isOver && this.declared === 0;
+    try {
+      const source = readFileSync(process.argv[1], "utf8").replace(/^\s*\/\*[^]*?\*\//gm, "");
+      const calls = source.match(/^(await )?(test|it|describe|suite)(\.\w+)?\(/gm) || [];
+      return source.includes("node:test") && this.declared < Math.max(calls.length, 1);
+    } catch (error) {
+      return false;
+    }
+  },
+
+  awaitExit() {
+    if (this.onExit) return;
+    this.onExit = (code) => this.sendEnd(code);
+    process.on("exit", this.onExit);
+  },
 
   // A process that exits early loses tests, and perhaps the results of others.
-  function sendEnd(code) {
-    const isComplete = [...open].every((test) => test.filtered || isSuite(test));
-    if (code !== 0 && !hasFailed) send("error");
-    if (isComplete && (code !== 0 || !hasFailed)) send("end");
-  }
-
-  Test.prototype.postRun = function () {
-    const result = postRun.apply(this, arguments);
-    if (this.name === "<root>" && !this.parent) open.clear();
-    if (open.delete(this)) sendTest(this);
-    return result;
-  };
-  return (test) => {
-    if (test.constructor.name === "FileTest") return;
-    if (!hasBegun) {
-      hasBegun = true;
-      send("begin");
-      process.on("exit", sendEnd);
-    }
-    open.add(test);
-  };
-}
+  sendEnd(code) {
+    if (code === 0 && this.hasUndeclaredTests()) return send("begin");
+    if (this.declared === 0) return;
+    const isComplete = [...this.open].every((test) => test.filtered || isSuite(test));
+    if (code !== 0 && !this.hasFailed) send("error");
+    if (isComplete && (code !== 0 || !this.hasFailed)) send("end");
+  },
+};
 
 // node:test does not export its class Test. That extends AsyncResource, and sets `reporter`: to a
 // new stream in the root and in hooks, and otherwise to that of its parent.
 function awaitNodeTest() {
   const reporters = new WeakSet();
-  let add = null;
+  let isPatched = false;
   Object.defineProperty(AsyncResource.prototype, "reporter", {
     configurable: true,
     set(value) {
       Object.defineProperty(this, "reporter", { value, writable: true, enumerable: true, configurable: true });
       if (!value || !value.constructor || value.constructor.name !== "TestsStream") return;
-      add = add || patchNodeTest(this.constructor);
-      if (reporters.has(value)) add(this);
+      if (!isPatched) nodeRun.patch(this.constructor);
+      isPatched = true;
+      if (reporters.has(value)) nodeRun.add(this);
       reporters.add(value);
     },
   });
+  if (isNodeTestFile || isNodeTestCommand) nodeRun.awaitExit();
 }
 
 awaitNodeTest();
@@ -241,8 +281,8 @@ if (/\/vitest(\.mjs)?$/.test(process.argv[1])) awaitVitest();
 const compile = Module.prototype._compile;
 Module.prototype._compile = function (source, file) {
   const result = compile.apply(this, arguments);
-  if (/\/mocha\/lib\/runner\.c?js$/.test(file) && typeof this.exports === "function") {
-    patchMocha(this.exports);
+  if (/\/mocha\/lib\/runner\.c?js$/.test(file) && typeof (this.exports.Runner || this.exports) === "function") {
+    patchMocha(this.exports.Runner || this.exports);
   } else if (/\/@jest\/test-result\/build\/index\.js$/.test(file)) {
     this.exports = patchJest(this.exports);
   } else if (/\/jest-circus\/build\/legacy-code-todo-rewrite\/jestAdapter\.js$/.test(file) && this.exports.default) {

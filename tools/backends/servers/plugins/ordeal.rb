@@ -12,6 +12,7 @@ module OrdealPlugin
   @reporter = nil
   @process = nil
   @has_created_test = false
+  @has_failed = false
 
   class << self
     attr_writer :has_created_test
@@ -34,17 +35,31 @@ module OrdealPlugin
     def send_event(reporter, kind)
       return unless @reporter.equal?(reporter) && @process == PID.call
       name, path, origin = (yield if block_given?)
-      text = [kind, name, "", path, origin].map { |field| field.to_s.b.delete("\0") }.join("\0")
+      @has_failed ||= kind == "failed"
+      write(kind, name, "", path, origin)
+    end
+
+    def write(*fields)
+      text = fields.map { |field| field.to_s.b.delete("\0") }.join("\0")
       OPEN.call("/dev/.channel", 1) { |channel| channel.syswrite(text) }
     rescue SystemCallError
       nil # A run without the event `end` is incomplete.
     end
 
+    def autorun?
+      defined?(Minitest) && Minitest.class_variable_defined?(:@@installed_at_exit) &&
+        Minitest.class_variable_get(:@@installed_at_exit)
+    end
+
+    # A script may report the failed tests with `abort`, but minitest/autorun does not.
+    def report_crash(error)
+      is_exit = error.is_a?(SystemExit) && (error.message == "exit" || !autorun?)
+      write("crash") if @has_failed && !is_exit
+    end
+
     # Minitest runs nothing if no file requires minitest/autorun.
     def report_unrun_minitest
-      return if @process || @has_created_test || !defined?(Minitest::Test)
-      return if Minitest.class_variable_defined?(:@@installed_at_exit) &&
-                Minitest.class_variable_get(:@@installed_at_exit)
+      return if @process || @has_created_test || !defined?(Minitest::Test) || autorun?
       types = Minitest::Runnable.runnables
       return if types.none? { |type| type.public_instance_methods.grep(/^test_/).any? }
       begin_run(self)
@@ -176,5 +191,5 @@ module OrdealPlugin
   patch(Minitest::Test) if defined?(Minitest::Test)
   TracePoint.new(:class) { |point| patch(point.self) }.enable
   first_process = PID.call
-  at_exit { report_unrun_minitest if $!.nil? && PID.call == first_process }
+  at_exit { $! ? report_crash($!) : report_unrun_minitest if PID.call == first_process }
 end

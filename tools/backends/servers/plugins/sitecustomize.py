@@ -11,11 +11,15 @@ from posix import open as open_file
 CHANNEL = "/dev/.channel"
 # The process that is running tests. The runs that its tests make themselves are not reported.
 running_process = None
+failed_process = None  # The process in which a test has failed.
 
 
 def send(kind, name="", suite="", path="", origin=""):
-    if getpid() != running_process:
+    global failed_process
+    if getpid() != (failed_process if kind == "crash" else running_process):
         return
+    if kind in ("failed", "error"):
+        failed_process = getpid()
     fields = [str(field).replace("\0", "") for field in (kind, name, suite, path, origin)]
     try:
         channel = open_file(CHANNEL, O_WRONLY)
@@ -23,6 +27,14 @@ def send(kind, name="", suite="", path="", origin=""):
         close(channel)
     except OSError:
         pass  # A run without the event `end` is incomplete.
+
+
+def report_uncaught_exception(hook):
+    def reporting_hook(*error):
+        send("crash")
+        hook(*error)
+
+    sys.excepthook = reporting_hook
 
 
 def report_run(run):
@@ -40,6 +52,8 @@ def report_run(run):
         raise
     finally:
         running_process = None
+        if failed_process is not None:
+            report_uncaught_exception(sys.excepthook)
 
 
 class PytestPlugin(object):
