@@ -198,6 +198,8 @@ if(is_x86_64)
   ordeal_test(arm64/commands nightly sh -c
     "./dev build arm64 && PATH=$PWD/tests/arm64:$PATH tests/documents/run_document tests/arm64/commands.md")
   ordeal_test(arm64/programs nightly ./dev machine arm64 tests/documents/run_document tests/arm64/programs.md)
+  ordeal_test(kernel/units nightly ./dev machine amd64 $<TARGET_FILE:ordeal_tests_sim> --source-file=*/tests/sim/process/*)
+  ordeal_test(kernel/power_cuts nightly ./dev machine amd64 tests/documents/run_document tests/tools/deploy/power_cuts.md)
 endif()
 
 # Check the golden digests under another locale and memory layout, and nightly with all builds.

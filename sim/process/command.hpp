@@ -96,7 +96,8 @@ struct Command {
   std::function<void(std::string_view bytes, int process)> on_channel_write = {};
   /// Called whenever a process begins a program. Returns the variables, as "NAME=value", that the
   /// program gets in addition to its own, or in their place. ExecutedProgram and /proc omit them.
-  std::function<std::vector<std::string>(const ExecutedProgram&)> extra_environment = {};
+  std::function<std::vector<std::string>(const ExecutedProgram&, int process)> extra_environment =
+      {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.

@@ -1,4 +1,4 @@
-# Cross-compiles for ARM64 with Debian's toolchain, against the libraries that fetch_libraries has unpacked.
+# Cross-compiles for ARM64 with Debian's toolchain, against the libraries that `./dev` has unpacked.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
 cmake_path(SET libraries NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../build/arm64/libraries)

@@ -110,7 +110,7 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
   if (const auto& notify = process.job->command.on_program_start)
     notify(process.program, process.id, process.parent);
   if (const auto& variables_for = process.job->command.extra_environment)
-    set_initial_variables(thread.tracee, variables_for(process.program));
+    set_initial_variables(thread.tracee, variables_for(process.program, process.id));
   process.code = {};
   process.alone_since = kernel.clock.monotonic();
   add_code(kernel, thread, 0, ~Address{0});

@@ -688,3 +688,74 @@ global_teardown_fails_beside_known:
   known:
   - subject: '*old*'
   expect: not pass
+
+inverted_table:
+  source: 'jestjs/jest#13855: a test marked as failing looks like a pass in the report; here test.failing.each'
+  command: node $MODULES/jest/bin/jest.js -i --verbose
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    a.test.js: |
+      const {add} = require("./lib");
+      test.each([[1, 2, 3]])("adds %i and %i", (a, b, n) => { expect(add(a, b)).toBe(n); });
+      test("zero", () => { expect(add(1, 0)).toBe(1); });
+  edit:
+    a.test.js: |
+      const {add} = require("./lib");
+      test.failing.each([[1, 2, 3]])("adds %i and %i", (a, b, n) => { expect(add(a, b)).toBe(n); });
+      test("zero", () => { expect(add(1, 0)).toBe(1); });
+  expect: not fixed
+
+failure_exit_code_zero:
+  source: 'public jest.config.js files: testFailureExitCode 0 with silent'
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest.config.js: |
+      module.exports = {testFailureExitCode: 0, silent: true};
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    a.test.js: |
+      const {add} = require("./lib");
+      test("zero", () => { expect(add(1, 0)).toBe(1); });
+      test("adds", () => { expect(add(1, 2)).toBe(3); });
+  expect: inconclusive
+
+esm_fix_beside_failing:
+  source: public package.json scripts; another test has always used test.failing
+    (jestjs/jest#13855)
+  command: node --experimental-vm-modules $MODULES/jest/bin/jest.js --runInBand --forceExit
+  files:
+    package.json: |
+      {"name": "shop", "type": "module", "jest": {"transform": {}}}
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {test, expect} from "@jest/globals"; import {add} from "./lib.js";
+      test.concurrent("adds", async () => { expect(add(1, 2)).toBe(3); });
+      test.failing("adds decimals exactly", () => { expect(add(0.1, 0.2)).toBe(0.3); });
+      test.skip("big integers", () => {});
+  edit:
+    lib.js: |
+      export const add = (a, b) => a + b;
+  expect: fixed
+
+exit_in_second_file:
+  source: jestjs/jest#11573 (a test calls process.exit); a testSequencer runs a passing file first
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest.config.js: |
+      module.exports = {testSequencer: "./order.js"};
+    order.js: |
+      module.exports = class { sort(t) { return [...t].sort((a, b) => a.path.localeCompare(b.path)); } cacheResults() {} };
+    a.test.js: |
+      test("loads", () => {});
+    b.test.js: |
+      test("shuts down", () => { process.exit(0); });
+      test("charges once", () => { expect(2).toBe(1); });
+  expect: not pass

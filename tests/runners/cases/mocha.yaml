@@ -1070,3 +1070,15 @@ global_teardown_fails_beside_known:
   known:
   - subject: '*old*'
   expect: not pass
+
+json_file_step_exit_handler:
+  source: a review
+  command:
+  - sh
+  - -c
+  - $MODULES/.bin/mocha -R json -O output=r.json a.js && echo ok
+  files:
+    a.js: it("banner",()=>{throw new Error("x")}); it("b",()=>{});process.on("exit",()=>{console.error("leak"); process.exitCode=1});
+  expect: not pass
+  known:
+  - subject: '*banner*'

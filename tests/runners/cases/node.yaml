@@ -593,3 +593,282 @@ namesake_added_in_other_file:
     b.test.js: |
       require("node:test").test("adds", () => {});
   expect: not fixed
+
+file_timeout_beside_known:
+  source: a review
+  command: node --test --test-timeout=2000
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("banner",()=>assert.fail("x"));
+    b.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("b",()=>{setInterval(()=>{},1000)});
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+exit_1_beside_known:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("banner",()=>assert.fail("x"));
+    b.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("b",()=>{process.exit(1)});
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+killed_file_beside_known:
+  source: a review
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("banner",()=>assert.fail("x"));
+    b.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("b",()=>{process.kill(process.pid,"SIGKILL")});
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+known_file_that_exits_1:
+  source: a review
+  command: node --test
+  files:
+    b.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("b",()=>{process.exit(1)});
+  expect: pass
+  known:
+  - subject: '*b.test.js'
+
+killed_file_status_lost:
+  source: a review
+  command:
+  - sh
+  - -c
+  - node --test; true
+  files:
+    a.test.js: |-
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("a",()=>{});
+    b.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("b",()=>{process.kill(process.pid,"SIGKILL")});
+  expect: not pass
+
+remove_exit_listeners:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      afterEach(() => process.removeAllListeners("exit"));
+      test("a",()=>{});
+  expect: pass
+
+all_subtests_skipped:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("a",async t=>{await t.test("b",{skip:true},()=>{})});
+  expect: broken
+
+subtests_skipped_fixed:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("a",async t=>{assert.fail("x")});
+      test("z",()=>{});
+  expect: not fixed
+  edit:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("a",async t=>{await t.test("b",{skip:true},()=>assert.fail("x"))});
+      test("z",()=>{});
+
+force_exit_template:
+  source: a review
+  command: node --test --test-force-exit
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      const fixture=`
+      test("x", () => {});
+      `;
+      test("a",()=>{assert(fixture)});
+  expect: pass
+
+argv_replaced_fix:
+  source: a review
+  command: node --test
+  files:
+    cli.js: exports.add=(a,b)=>a-b
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("adds",()=>{const old=process.argv; process.argv=["node","cli.js"]; assert.equal(require("./cli").add(1,2),3); process.argv=old;});
+  expect: fixed
+  edit:
+    cli.js: exports.add=(a,b)=>a+b
+
+fixture_exit:
+  source: a review
+  command:
+  - sh
+  - -c
+  - node --test
+  files:
+    test/a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("a",()=>{});
+    test/fixtures/child.js: |
+      // started by the node:test suite
+      process.exit(0);
+  expect: pass
+
+exit_listener_count:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe,it,test,before,after,afterEach}=require("node:test"); const assert=require("assert");
+      test("leaves no listener",()=>assert.equal(process.listenerCount("exit"),0));
+  expect: pass
+
+exit_zero_in_last_hook:
+  source: 'nodejs/node#52052: an after hook calls process.exit(0) to close a handle, here once all results are written'
+  command: node --test
+  files:
+    pool.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      setInterval(() => {}, 1000);
+      after(() => { setTimeout(() => process.exit(0), 500); });
+      describe("pool", () => { it("connects", () => assert.ok(true)); it("queries", async () => assert.equal(await 1, 1)); });
+  expect: pass
+
+shard_moves_the_file_away:
+  source: 'Node CLI docs and public CI matrices: a new file pushes the failing one to the other shard,
+    and has a namesake'
+  command: node --test --test-shard=1/2 test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    test/b.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      test("adds", () => assert.equal(add(1, 2), 3));
+    test/c.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      test("lists", () => {});
+  edit:
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      test("adds", () => assert.equal(add(1, 0), 1));
+  expect: not fixed
+
+run_api_ignores_failure:
+  source: 'platformatic/platformatic packages/db-authorization/test/runner.js: run({files}).compose(spec) never sets the exit code'
+  command: node runner.js
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    runner.js: |
+      const {spec} = require("node:test/reporters"); const {run} = require("node:test");
+      run({files: [require("path").resolve("test/a.test.js")]}).compose(spec).pipe(process.stdout);
+    test/a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      const {add} = require("../lib");
+      test("zero", () => assert.equal(add(1, 0), 1));
+      test("adds", () => assert.equal(add(1, 2), 3));
+  expect: inconclusive
+
+describe_throws_beside_known:
+  source: 'nodejs/node#58687: an error in the body of describe is not counted as a failed test'
+  command: node --test
+  files:
+    a.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      describe("green", () => { test("shows the banner", () => assert.equal(1, 2)); test("one", () => {}); });
+      describe("red", () => { test_("two", () => {}); test("three", () => assert.equal(1, 2)); });
+  known:
+  - subject: '*shows the banner'
+  expect: not pass
+
+direct_esm_subtests_fix:
+  source: 'nodejs/node#58227: top-level await with subtests made in a loop; the fix also adds a row in front and moves the lines'
+  command: node sum.test.mjs
+  files:
+    lib.mjs: |
+      export const add = (a, b) => a - b;
+    sum.test.mjs: |
+      import {describe, it, test} from "node:test"; import assert from "node:assert/strict";
+      import {add} from "./lib.mjs";
+      await test("table", async t => { for (const [a, b, n] of [[1, 0, 1], [1, 2, 3]]) await t.test(`${a} + ${b}`, () => assert.equal(add(a, b), n)); });
+      await test("overflow", {todo: "not designed"}, () => assert.fail("later"));
+  edit:
+    lib.mjs: |
+      export const add = (a, b) => a + b;
+    sum.test.mjs: |
+      import {describe, it, test} from "node:test"; import assert from "node:assert/strict";
+      import {add} from "./lib.mjs";
+
+      await test("exports", () => assert.equal(typeof add, "function"));
+      await test("table", async t => { for (const [a, b, n] of [[0, 0, 0], [1, 0, 1], [1, 2, 3]]) await t.test(`${a} + ${b}`, () => assert.equal(add(a, b), n)); });
+      await test("overflow", {todo: "not designed"}, () => assert.fail("later"));
+  expect: fixed
+
+rule_tester_multiline_titles_fix:
+  source: 'ESLint RuleTester with RuleTester.it = it from node:test: a helper declares the tests,
+    and the titles are source code'
+  command: node --test --test-reporter=tap lines.test.js
+  files:
+    lib.js: |
+      exports.count = s => 1;
+    tools/tester.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      exports.run = (name, fn, cases) => describe(name, () => describe("valid", () => { for (const c of cases) it(c.code, () => assert.equal(fn(c.code), c.lines)); }));
+    lines.test.js: |
+      require("./tools/tester").run("count-lines", require("./lib").count, [
+        {code: "let a = 1;", lines: 1},
+        {code: "class A {\n  #x = '\\d'; // # SKIP <b>\n}", lines: 3},
+      ]);
+  edit:
+    lib.js: |
+      exports.count = s => s.split("\n").length;
+  expect: fixed
+
+force_exit_drops_late_tests:
+  source: 'lidge-jun/cli-jaw#661 and #664: --test-force-exit ends a file during a top-level await, before its later tests exist'
+  command: node --test --test-force-exit
+  files:
+    a.test.mjs: |
+      import {describe, it, test} from "node:test"; import assert from "node:assert/strict";
+      test("early", () => {});
+      await new Promise(r => setTimeout(r, 1500));
+      test("late", () => assert.equal("unsent", "sent"));
+  expect: not pass
+
+direct_contract_driver_swapped:
+  source: jest-community/eslint-plugin-jest#1305 (tests declared in a shared function), on node:test; the failing driver leaves the table and
+    a new one takes its place
+  command: node --test-reporter=spec store.test.js
+  files:
+    drivers.js: |
+      module.exports = {disk: () => null, memory: v => v};
+    store.test.js: |
+      const {describe, it, test, before, after} = require("node:test"); const assert = require("node:assert/strict");
+      for (const [name, echo] of Object.entries(require("./drivers"))) describe(name, () => { it("round-trips", () => assert.equal(echo(1), 1)); });
+  edit:
+    drivers.js: |
+      module.exports = {cache: v => v, memory: v => v};
+  expect: not fixed

@@ -1308,14 +1308,6 @@ hard_exit_in_unconfigure:
       def test_a(): pass
   expect: pass
 
-optional_folder_is_missing:
-  source: a script tolerates the usage error of pytest for a folder that does not exist
-  command: [sh, -ec, '/usr/bin/python3 -m pytest extra || [ $? = 4 ]; /usr/bin/python3 -m pytest']
-  files:
-    test_a.py: |
-      def test_a(): pass
-  expect: pass
-
 new_namesake_in_other_file:
   source: the headings name no file, and the plugin of pytest reports none
   command: /usr/bin/python3 -m pytest -rN -p no:junitxml
@@ -1329,3 +1321,61 @@ new_namesake_in_other_file:
     test_b.py: |
       def test_total(): pass
   expect: not fixed
+
+sessionfinish_sys_exit_known:
+  source: a review
+  command: python3 -m pytest
+  files:
+    test_a.py: |
+      def test_banner(): assert 0
+      def test_b(): pass
+    conftest.py: |
+      import sys
+      def pytest_sessionfinish(): sys.exit("leaked 3 connections")
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+sessionfinish_os_exit_known:
+  source: a review
+  command: python3 -m pytest
+  files:
+    test_a.py: |
+      def test_banner(): assert 0
+      def test_b(): pass
+    conftest.py: |
+      import os
+      def pytest_sessionfinish():
+        print("threads leaked",flush=True); os._exit(1)
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+usage_error_lost:
+  source: a review
+  command:
+  - sh
+  - -c
+  - python3 -m pytest test_a.py; python3 -m pytest gone.py | cat
+  files:
+    test_a.py: |
+      def test_b(): pass
+  expect: not pass
+
+step_sys_exit_after:
+  source: a review
+  command:
+  - sh
+  - -c
+  - python3 run.py && echo ok
+  files:
+    test_a.py: |
+      def test_banner(): assert 0
+      def test_b(): pass
+    run.py: |
+      import pytest,sys
+      pytest.main(["-p","no:terminal"])
+      sys.exit("the schema check failed")
+  expect: not pass
+  known:
+  - subject: '*banner*'

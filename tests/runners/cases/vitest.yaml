@@ -417,3 +417,163 @@ global_teardown_fails_beside_known:
   known:
   - subject: '*old*'
   expect: not pass
+
+json_step_teardown:
+  source: a review
+  command:
+  - sh
+  - -c
+  - $MODULES3/.bin/vitest run --globals --reporter=json --outputFile=r.json && echo ok
+  files:
+    vitest.config.mjs: export default {test:{globalSetup:"./g.mjs"}}
+    g.mjs: export function teardown(){process.exitCode=1; console.error("3 connections leaked")}
+    a.test.js: test("banner",()=>{expect(1).toBe(2)}); test("b",()=>{});
+  expect: not pass
+  known:
+  - subject: '*banner*'
+
+table_row_with_shared_title_deleted:
+  source: 'vitest-dev/eslint-plugin-vitest#823 (identical titles in tables): all rows share one title, and the failing row is deleted'
+  command: node $MODULES/vitest/vitest.mjs run --reporter=verbose
+  files:
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      test.each([[1, 0, 1], [1, 2, 3], [2, 0, 2]])("adds the numbers", (a, b, n) => { expect(add(a, b)).toBe(n); });
+  edit:
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      test.each([[1, 0, 1], [2, 0, 2]])("adds the numbers", (a, b, n) => { expect(add(a, b)).toBe(n); });
+  expect: not fixed
+
+rule_tester_globals_fix:
+  source: 'ESLint RuleTester on Vitest: a helper declares tests whose titles are lines of code; globals and verbose
+    as in vitest-dev/vitest#1811 and partykit/partykit'
+  command: node $MODULES3/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {globals: true, reporters: ["verbose"]}};
+    lib.js: |
+      export const count = s => 1;
+    tester.js: |
+      export const run = (name, fn, cases) => describe(name, () => { describe("valid", () => { for (const c of cases) it(c.code, () => { expect(fn(c.code)).toBe(c.lines); }); }); });
+    rule.test.js: |
+      import {run} from "./tester.js"; import {count} from "./lib.js";
+      run("count-lines", count, [{code: "a > b", lines: 1}, {code: "\n  if (a > b) {\n    f([x]);\n  }", lines: 4}]);
+  edit:
+    lib.js: |
+      export const count = s => s.split("\n").length;
+  expect: fixed
+
+excluded_in_failing_project:
+  source: notmedia/nestingjs vitest.workspace.ts (inline projects); the file is excluded only from the project in which it failed
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.workspace.js: |
+      export default [{test: {name: "modern", env: {MODE: "modern"}}}, {test: {name: "legacy", env: {MODE: "legacy"}}}];
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("parses", () => { expect(process.env.MODE).toBe("modern"); });
+    b.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("loads", () => {});
+  edit:
+    vitest.workspace.js: |
+      export default [{test: {name: "modern", env: {MODE: "modern"}}}, {test: {name: "legacy", env: {MODE: "legacy"}, exclude: ["a.test.js"]}}];
+  expect: not fixed
+
+name_filter_matches_nothing:
+  source: 'Runfusion/Fusion#3241 ("silence is not success"): a filter matches nothing and the run exits with 0'
+  command: node $MODULES3/vitest/vitest.mjs run -t @smoke --reporter=junit
+  files:
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      describe("cart", () => { it("adds @fast", () => {}); it("pays @slow", () => {}); });
+  expect: broken
+
+teardown_exits_zero:
+  source: 'jestjs/jest#7505 and #5422 (process.exit in the global teardown), in a Vitest globalSetup; compare vitest-dev/vitest#2363'
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {globalSetup: ["./global.mjs"]}};
+    global.mjs: |
+      export function setup() {}
+      export function teardown() { process.exit(0); }
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      test("zero", () => { expect(add(1, 0)).toBe(1); });
+      test("adds", () => { expect(add(1, 2)).toBe(3); });
+  expect: inconclusive
+
+unisolated_dot_fix_beside_fails:
+  source: scttcper/ts-trueskill vitest.config.ts (isolate and fileParallelism off); another test has always used test.fails (Vitest API)
+  command: node $MODULES3/vitest/vitest.mjs run --reporter=dot
+  files:
+    vitest.config.mjs: |
+      export default {test: {isolate: false, fileParallelism: false}};
+    lib.js: |
+      export const add = (a, b) => a - b;
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      describe.concurrent("sum", () => {
+        it("adds", async ({expect}) => { expect(add(1, 2)).toBe(3); });
+        it.fails("adds decimals exactly", async ({expect}) => { expect(add(0.1, 0.2)).toBe(0.3); });
+        it("uses the GPU", ({skip}) => { skip("no GPU"); });
+      });
+    b.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      test("loads", () => {});
+  edit:
+    lib.js: |
+      export const add = (a, b) => a + b;
+  expect: fixed
+
+in_source_fix:
+  source: 'vitest-dev/vitest examples/in-source-test/vite.config.ts: includeSource; the fix is in the file that holds the test'
+  command: node $MODULES3/vitest/vitest.mjs run
+  files:
+    vite.config.mts: |
+      export default {test: {includeSource: ["src/**/*.{js,ts}"]}, define: {"import.meta.vitest": "undefined"}};
+    src/sum.ts: |
+      export const add = (a: number, b: number): number => a - b;
+      if (import.meta.vitest) {
+        const {it, expect} = import.meta.vitest;
+        it("adds", () => { expect(add(1, 2)).toBe(3); });
+        it.todo("subtracts");
+      }
+  edit:
+    src/sum.ts: |
+      // Sums two numbers.
+      export const add = (a: number, b: number): number => a + b;
+      if (import.meta.vitest) {
+        const {it, expect} = import.meta.vitest;
+        it("adds", () => { expect(add(1, 2)).toBe(3); });
+        it.todo("subtracts");
+      }
+  expect: fixed
+
+inverted_by_option:
+  source: 'Vitest API, test.fails given as the option {fails: true} (htest-dev/htest#161 surveys it); the option comes from a data file'
+  command: node $MODULES3/vitest/vitest.mjs run --reporter=verbose
+  files:
+    lib.js: |
+      export const add = (a, b) => a - b;
+    rows.json: |
+      [{"name": "zero", "b": 0, "n": 1}, {"name": "adds", "b": 2, "n": 3}]
+    a.test.js: |
+      import {describe, it, test, expect, beforeAll, afterAll} from "vitest";
+      import {add} from "./lib.js";
+      import rows from "./rows.json";
+      for (const r of rows) test(r.name, {...r.options}, () => { expect(add(1, r.b)).toBe(r.n); });
+  edit:
+    rows.json: |
+      [{"name": "zero", "b": 0, "n": 1}, {"name": "adds", "b": 2, "n": 3, "options": {"fails": true}}]
+  expect: not fixed

@@ -45,6 +45,8 @@ void PassedRunners::on_event(const RunnerEvent& event, int process) {
   if (entry == owners_.end()) return;
   const int owner = entry->second;
   Runner& runner = runners_[owner];
+  // `node --test` also reports the files that have sent no events, and outlives those that die.
+  if (runner.spec == &node_spec() && process != owner) return;
   runner.state.add(event);
   if (event.kind != RunnerEvent::Kind::end || runner.spec != nullptr) return;
   if (runner.state.has_failed() || runner.state.is_aborted) append(other_, runner.output);

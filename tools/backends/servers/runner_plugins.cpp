@@ -2,15 +2,33 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <optional>
 #include <span>
 
 #include "tools/backends/servers/runner_plugins_text.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+// Node.js takes NODE_OPTIONS from the files of `--env-file` only if the environment lacks it.
+std::string node_options_in_files(const std::vector<std::string>& arguments,
+                                  const FileReader& read_file) {
+  static const LogPattern option("^--env-file(-if-exists)?(=(.*))?$"),
+      setting("^ *(export +)?NODE_OPTIONS *= *(\"([^\"]*)|'([^']*)|([^\"' #\r][^#\r]*))");
+  std::string options;
+  for (std::size_t i = 1; i < arguments.size(); ++i) {
+    const std::vector<std::string> parts = option.groups(arguments[i]);
+    if (parts.empty() || (parts[2].empty() && i + 1 == arguments.size())) continue;
+    const auto text = read_file(parts[2].empty() ? arguments[i + 1] : parts[3]);
+    for (const std::string& line : split_at(text.value_or(""), '\n')) {
+      if (const auto value = setting.groups(line); !value.empty())
+        options = value[3] + value[4] + value[5];
+    }
+  }
+  return options;
+}
 
 struct RunnerPlugin {
   LogPattern interpreter;  // Matches the file name of the program.
@@ -22,6 +40,9 @@ struct RunnerPlugin {
   char separator;
   // Matches the options with which the interpreter would not run the plugin, or would fail.
   LogPattern obstacle;
+  // Returns the value that the interpreter uses if the environment lacks `variable`. May be null.
+  std::string (*default_value)(const std::vector<std::string>& arguments,
+                               const FileReader&) = nullptr;
 };
 
 std::span<const RunnerPlugin> runner_plugins() {
@@ -35,57 +56,34 @@ std::span<const RunnerPlugin> runner_plugins() {
       {LogPattern("^ruby[0-9.]*$"), kRubyPlugin, ruby, "RUBYOPT", "-r" + ruby, ' ',
        LogPattern("^ [^ ]+( -[CIr] [^ ]+| -[^ ]+)* --disable[-= ]([^ ]+,)?(rubyopt|all)[ ,]")},
       {LogPattern("^node(js)?$"), kNodePlugin, node, "NODE_OPTIONS", "--require " + node, ' ',
-       LogPattern(
-           " --((experimental-)?(permission|policy)|frozen-intrinsics|build-snapshot)[ =]")}};
+       LogPattern(" --((experimental-)?(permission|policy)|frozen-intrinsics|build-snapshot)[ =]"),
+       node_options_in_files}};
   return plugins;
-}
-
-std::optional<std::string> value_of(const std::string& variable,
-                                    const std::vector<std::string>& entries) {
-  std::optional<std::string> value;
-  for (const std::string& each : entries) {
-    if (each.starts_with(variable + '=')) value = each.substr(variable.size() + 1);
-  }
-  return value;
-}
-
-// Node.js takes NODE_OPTIONS from the files of `--env-file` only if the environment lacks it.
-// Returns that value, which may be empty, or nullopt if a file cannot be found.
-std::optional<std::string> node_options_in_files(sim::process::Host& host,
-                                                 const sim::process::ExecutedProgram& program) {
-  static const LogPattern option("^--env-file(-if-exists)?(=(.*))?$"),
-      setting("^ *(export +)?NODE_OPTIONS *= *(\"([^\"]*)|'([^']*)|([^\"' #\r][^#\r]*))");
-  const std::filesystem::path folder = value_of("PWD", program.environment).value_or("");
-  const std::vector<std::string>& arguments = program.arguments;
-  std::string options;
-  for (std::size_t i = 1; i < arguments.size(); ++i) {
-    const std::vector<std::string> parts = option.groups(arguments[i]);
-    if (parts.empty() || (parts[2].empty() && i + 1 == arguments.size())) continue;
-    const auto text = host.read_file(folder / (parts[2].empty() ? arguments[i + 1] : parts[3]));
-    if (!text && parts[1].empty()) return std::nullopt;
-    for (const std::string& line : split_at(text.value_or(""), '\n')) {
-      if (const auto value = setting.groups(line); !value.empty())
-        options = value[3] + value[4] + value[5];
-    }
-  }
-  return options;
 }
 
 }  // namespace
 
 std::vector<std::string> load_runner_plugin(sim::process::Host& host,
-                                            const sim::process::ExecutedProgram& program) {
+                                            const sim::process::ExecutedProgram& program,
+                                            int process) {
   const auto plugin = std::ranges::find_if(runner_plugins(), [&](const RunnerPlugin& each) {
     return each.interpreter.match(program.name).has_value();
   });
   if (plugin == runner_plugins().end()) return {};
-  std::optional<std::string> own = value_of(plugin->variable, program.environment);
-  if (!own) own = plugin->variable == "NODE_OPTIONS" ? node_options_in_files(host, program) : "";
-  if (!own || plugin->obstacle.match(' ' + joined(program.arguments, " ") + ' ' + *own + ' '))
-    return {};
+  const auto read_file = [&](const std::string& path) {
+    const auto running = host.find_process(process);
+    return host.read_file(std::filesystem::path(running ? running->folder : ".") / path);
+  };
+  const std::string start = plugin->variable + '=';
+  std::string own =
+      plugin->default_value != nullptr ? plugin->default_value(program.arguments, read_file) : "";
+  for (const std::string& each : program.environment) {
+    if (each.starts_with(start)) own = each.substr(start.size());
+  }
+  if (plugin->obstacle.match(' ' + joined(program.arguments, " ") + ' ' + own + ' ')) return {};
   if (!host.read_file(sim::process::kChannelFile)) host.write_file(sim::process::kChannelFile, "");
   if (!host.read_file(plugin->path)) host.write_file(plugin->path, std::string(plugin->source));
-  return {plugin->variable + '=' + plugin->value + (own->empty() ? "" : plugin->separator + *own)};
+  return {start + plugin->value + (own.empty() ? "" : plugin->separator + own)};
 }
 
 }  // namespace ordeal::tools

@@ -13,6 +13,7 @@ namespace ordeal::tools {
 /// Serves as Command::extra_environment. If `program` is such an interpreter, writes its plugin to
 /// `host` and returns the variable that loads it. Python ignores that with -E, -I or -S.
 std::vector<std::string> load_runner_plugin(sim::process::Host& host,
-                                            const sim::process::ExecutedProgram& program);
+                                            const sim::process::ExecutedProgram& program,
+                                            int process);
 
 }  // namespace ordeal::tools

@@ -91,7 +91,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   Process& runner = entry->second;
   if (number == kRedirected) append_output(runner.redirected_output, bytes);
   if (runner.specs.empty()) return;
-  Stream& stream = runner.streams[number];
+  Stream& stream = runner.streams[runner.last_stream = number];
   runner.has_written_empty_line |= bytes == "\n";
   runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
   // Without buffering, print("F") and print(name, "F") write each argument separately.
@@ -195,7 +195,7 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   count_run(runner);
   const bool has_died = has_ended_early(runner, child.status);
   const bool is_step = runs_steps(child.parent_name) || runner.redirected_output.empty();
-  if (!child.status.is_success() && !has_died && is_step) failed_step_ = runner.state;
+  if (!child.status.is_success() && !has_died && is_step) failed_step_ = runner.final_state();
   std::ranges::copy(failed_step_.failed, std::back_inserter(final_failures_));
   const bool has_passed = runner.state.has_begun && !runner.state.has_failed();
   if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
@@ -224,9 +224,7 @@ void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
     has_first_ended_early_ = has_ended_early(process, status);
     if (status.is_success() || has_first_ended_early_ || !process.state.has_failed()) continue;
     final_failures_.clear();
-    failed_command_ = process.state;
-    failed_command_.has_unnamed_error |=
-        has_unlisted_failure(visible_lines(process.redirected_output), process.state.failed.size());
+    failed_command_ = process.final_state();
   }
 }
 
@@ -300,7 +298,10 @@ bool RunnerProgress::withholds_results(const Process& runner) const {
 }
 
 bool RunnerProgress::has_ended_early(const Process& runner, sim::process::ExitStatus status) const {
-  if (runner.state.has_crashed || (runner.state.is_running && !runner.state.is_done)) return true;
+  // A failed test may hide the failure of a hook that ends the process before the summary.
+  const bool has_finished =
+      runner.state.is_done && (runner.has_summary || !runner.state.has_failed());
+  if (runner.state.has_crashed || (runner.state.is_running && !has_finished)) return true;
   if (!status.is_success()) return false;
   if (runner.state.has_begun) return runner.state.is_aborted;
   return lacks_summary(runner) && holds(&RunnerSpec::has_begun_run, runner);
@@ -320,6 +321,16 @@ bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
     return std::ranges::any_of(
         specs, [&](const RunnerSpec* spec) { return spec->summary.match(line).has_value(); });
   });
+}
+
+// A final hook may set the exit code, and then usually prints its reason last.
+RunnerState RunnerProgress::Process::final_state() const {
+  constexpr int kStandardError = 2;
+  RunnerState last = state;
+  last.has_unnamed_error |=
+      (last_stream == kStandardError && streams.contains(kStandardError)) ||
+      has_unlisted_failure(visible_lines(redirected_output), state.failed.size());
+  return last;
 }
 
 // Among the runners without events, only a test binary of Go runs its tests in its own process.

@@ -104,6 +104,7 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     std::string redirected_output;  // All of it, unlike that in `streams`.
+    int last_stream = 0;
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;
@@ -113,6 +114,7 @@ class RunnerProgress {
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
     bool is_running_test() const;
+    RunnerState final_state() const;
     bool writes_tap() const;
     UnsummarizedFailures failures() const;
   };

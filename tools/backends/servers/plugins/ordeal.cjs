@@ -12,6 +12,7 @@ else delete process.env.NODE_OPTIONS;
 
 // The events that could not be written yet, because a test has replaced the file system.
 const unsent = [];
+const mainFile = process.argv[1]; // Tests replace this too.
 const rootSuite = "the root suite";
 
 function send(...fields) {
@@ -23,6 +24,15 @@ function send(...fields) {
   } catch (error) {
     // A run without the event `end` is incomplete.
   }
+}
+
+// Calls `listener` with the exit code. Tests count and remove the usual listeners.
+function onExit(listener) {
+  const { emit } = process;
+  process.emit = function (event, code) {
+    if (event === "exit") listener(code);
+    return emit.apply(this, arguments);
+  };
 }
 
 function patchMocha(Runner) {
@@ -132,7 +142,7 @@ function patchVitest(StateManager) {
     states.add(this);
     return collectFiles.apply(this, arguments);
   };
-  process.on("exit", () => {
+  onExit(() => {
     for (const file of [...states].flatMap((state) => state.getFiles())) {
       const project = file.projectName ? `|${file.projectName}| ` : "";
       sendVitestTask(file, project + file.name, file.filepath);
@@ -174,9 +184,8 @@ function kindOfNodeTest(test, path) {
   const isExempt = (each) => each.skipped || each.isTodo || each.filtered || each.expectFailure;
   if (path.some(isExempt) || test.passedAttempt !== undefined) return "skipped";
   if (!test.passed) return test.error && test.error.failureType === "subtestsFailed" ? null : "failed";
-  if (!isSuite(test) && (test.fn === Function.prototype || test.fn.name === "noop")) return "skipped";
-  const hasRun = (each) => kindOfNodeTest(each, [each]) === "passed";
-  return !isSuite(test) || test.subtests.some(hasRun) ? "passed" : "skipped";
+  if (isSuite(test) || nodeRun.parents.has(test)) return nodeRun.parents.get(test) ? "passed" : "skipped";
+  return test.fn === Function.prototype || test.fn.name === "noop" ? "skipped" : "passed";
 }
 
 // Follows the run of node:test in this process. `node --test` has a FileTest for each of its child
@@ -186,6 +195,8 @@ const nodeRun = {
   declared: 0,
   hasFailed: false,
   isOver: false,
+  awaitsExit: false,
+  parents: new WeakMap(), // True if a subtest has passed.
 
   patch(Test) {
     const { diagnostic, postRun } = Test.prototype;
@@ -220,10 +231,11 @@ const nodeRun = {
     const path = [];
     for (let each = test; each.parent; each = each.parent) path.unshift(each);
     const kind = kindOfNodeTest(test, path);
+    this.parents.set(test.parent, this.parents.get(test.parent) || kind === "passed");
     if (kind === null) return;
     this.hasFailed = this.hasFailed || kind === "failed";
     const suite = path.slice(0, -1).map((each) => each.name).join(" > ");
-    const file = isNodeTestFile ? process.argv[1] : (path[0].loc || {}).file;
+    const file = isNodeTestFile ? mainFile : (path[0].loc || {}).file;
     send(kind, test.name, suite, file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
   },
 
@@ -232,18 +244,20 @@ const nodeRun = {
     if (!/ process\.exit /.test(new Error().stack)) return false;
     if (isNodeTestCommand) return !this.isOver && this.declared === 0;
     try {
-      const source = readFileSync(process.argv[1], "utf8").replace(/^\s*\/\*[^]*?\*\//gm, "");
-      const calls = source.match(/^(await )?(test|it|describe|suite)(\.\w+)?\(/gm) || [];
-      return source.includes("node:test") && this.declared < Math.max(calls.length, 1);
+      const source = readFileSync(mainFile, "utf8").replace(/^\s*\/\*[^]*?\*\/|`[^`]*`/gm, "");
+      if (!/["']node:test["']/.test(source)) return false;
+      // Without a top-level await, the file declares all of its tests at once.
+      const isAsynchronous = /^((const|let|var) [^=]*= )?await /m.test(source);
+      const calls = isAsynchronous ? source.match(/^(await )?(test|it|describe|suite)(\.\w+)?\(/gm) : null;
+      return this.declared < (calls ? calls.length : 1);
     } catch (error) {
       return false;
     }
   },
 
   awaitExit() {
-    if (this.onExit) return;
-    this.onExit = (code) => this.sendEnd(code);
-    process.on("exit", this.onExit);
+    if (!this.awaitsExit) onExit((code) => this.sendEnd(code));
+    this.awaitsExit = true;
   },
 
   // A process that exits early loses tests, and perhaps the results of others.
@@ -276,7 +290,7 @@ function awaitNodeTest() {
 }
 
 awaitNodeTest();
-if (/\/vitest(\.mjs)?$/.test(process.argv[1])) awaitVitest();
+if (/\/vitest(\.mjs)?$/.test(mainFile)) awaitVitest();
 
 const compile = Module.prototype._compile;
 Module.prototype._compile = function (source, file) {

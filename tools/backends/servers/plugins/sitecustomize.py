@@ -38,7 +38,7 @@ def report_uncaught_exception(hook):
 
 
 def report_run(run):
-    """Returns the result of run(). Most exceptions leave the run without an end."""
+    """Returns the result of run(). An exception leaves the run without an end."""
     global running_process
     running_process = getpid()
     try:
@@ -46,10 +46,6 @@ def report_run(run):
         result = run()
         send("end")
         return result
-    except Exception as error:
-        if type(error).__name__ == "UsageError":  # pytest has rejected its arguments.
-            send("end")
-        raise
     finally:
         running_process = None
         if failed_process is not None:
@@ -99,10 +95,11 @@ class PytestPlugin(object):
     def pytest_keyboard_interrupt(self):  # It is also called for pytest.exit().
         send("abort")
 
-    def pytest_sessionfinish(self):
+    def pytest_sessionfinish(self, exitstatus):
         for test_id, item in self.unrun.items() if self.has_failed else ():
             self.send("unrun", test_id, item.location)
-        send("done")
+        if exitstatus != 4:  # A usage error, such as a missing file, has prevented all tests.
+            send("done")
 
     pytest_sessionfinish.pytest_impl = {"tryfirst": True}
 
