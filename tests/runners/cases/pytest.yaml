@@ -1379,3 +1379,27 @@ step_sys_exit_after:
   expect: not pass
   known:
   - subject: '*banner*'
+
+plan_then_own_check_of_server:
+  source: a script logs the plan of the fixtures, and then checks a server itself
+  nodes: &web [{name: web, command: [/usr/bin/python3, -m, http.server, '80'], ready: {port: 80}}]
+  command: [sh, -ec, '/usr/bin/python3 -m pytest --setup-plan; /usr/bin/python3 -c "import client; client.get()"']
+  files:
+    client.py: &client |
+      import urllib.request
+      def get(): urllib.request.urlopen("http://web").read()
+    test_a.py: |
+      def test_a(): pass
+  expect: pass
+
+plan_that_uses_server_at_exit:
+  source: a client library says goodbye to its server when the dry run exits
+  nodes: *web
+  command: [sh, -ec, '/usr/bin/python3 -m pytest --setup-plan; echo done']
+  files:
+    client.py: *client
+    test_a.py: |
+      import atexit, client
+      atexit.register(client.get)
+      def test_a(): pass
+  expect: broken

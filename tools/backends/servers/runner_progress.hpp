@@ -65,6 +65,10 @@ class RunnerProgress {
   /// See RunnerState::has_failed_fast.
   bool has_failed_fast() const { return has_failed_fast_; }
 
+  /// Returns true if the plugin of a running process has reported a dry run.
+  bool is_dry_run(int process) const {
+    return running_.contains(process) && running_.at(process).state.is_dry;
+  }
   /// These describe the runners that have ended or printed a summary; see RunnerState::is_dry.
   bool has_dry_run() const { return has_dry_run_; }
   bool has_only_dry_runs() const { return has_dry_run_ && !has_real_run_; }

@@ -62,7 +62,7 @@ class TestRunner final : public DeploymentPhase {
     Test* test;
     sim::Time began;
     sim::process::JobId job = 0;
-    std::optional<sim::Time> last_event = {};  // Of the plugin of a runner.
+    std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};

@@ -52,12 +52,11 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
     note_outage();
     execution.progress.on_output(stream, bytes, id);
   };
-  command.on_channel_write = [this, note_outage, &execution](std::string_view bytes, int process) {
+  command.on_channel_write = [note_outage, &execution](std::string_view bytes, int process) {
     note_outage();
     const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
-    if (!event || !execution.progress.on_event(*event, process)) return;
-    execution.passed_runners.on_event(*event, process);
-    execution.last_event = world_.now();
+    if (event && execution.progress.on_event(*event, process))
+      execution.passed_runners.on_event(*event, process);
   };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
     add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
@@ -65,8 +64,10 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   prepend(command.on_redirected_output, std::bind_front(add_output, RunnerProgress::kRedirected));
   prepend(command.on_file_read,
           std::bind_front(&RunnerProgress::on_file_read, &execution.progress));
-  prepend(command.on_child_exit,
-          std::bind_front(&RunnerProgress::on_child_exit, &execution.progress));
+  prepend(command.on_child_exit, [this, &execution](const sim::process::ChildExit& child) {
+    if (execution.progress.is_dry_run(child.id)) execution.dry_run_ended = world_.now();
+    execution.progress.on_child_exit(child);
+  });
   prepend(command.on_program_start,
           std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
   prepend(command.on_file_created,

@@ -250,10 +250,10 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
   const bool has_other_purpose =
       (test.kind == Kind::first &&
        std::ranges::any_of(tests_, [](const Test& each) { return each.kind != Kind::first; })) ||
-      (execution.last_event &&
-       contacts_.is_active(test.node->id(), *execution.last_event + sim::Duration{1}));
-  output.has_run_nothing |=
-      progress.has_only_dry_runs() && output.failed.empty() && !has_other_purpose;
+      (execution.dry_run_ended &&
+       contacts_.is_active(test.node->id(), *execution.dry_run_ended + sim::Duration{1}));
+  if (progress.has_only_dry_runs() && output.failed.empty())
+    output.has_run_nothing = !has_other_purpose;
   output.has_run_nothing &= std::ranges::count(progress.test_events(), RunnerEvent::Kind::passed,
                                                &RunnerEvent::kind) == 0;
 }
