@@ -1082,3 +1082,13 @@ json_file_step_exit_handler:
   expect: not pass
   known:
   - subject: '*banner*'
+
+warning_before_known_test_in_report_file:
+  source: a library warns when it is loaded, and the report goes to a file
+  command: node $MODULES/mocha/bin/mocha.js -R json -O output=results.json
+  files:
+    test/a.js: |
+      console.error("a module is deprecated");
+      it("known", () => { throw new Error("wrong"); });
+  known: [{subject: '*known'}]
+  expect: pass

@@ -872,3 +872,25 @@ direct_contract_driver_swapped:
     drivers.js: |
       module.exports = {cache: v => v, memory: v => v};
   expect: not fixed
+
+exit_in_guard_between_tests:
+  source: a file gives up between its tests, because a database is missing
+  command: node --test
+  files:
+    a.test.mjs: |
+      import { test } from "node:test";
+      test("first", () => {});
+      try {
+        await new Promise((_, reject) => setTimeout(reject, 100));
+      } catch { process.exit(0); }
+      test("later", () => { throw new Error("wrong"); });
+  expect: not pass
+
+library_restores_emit:
+  source: signal-exit saves process.emit when it is loaded, and restores it later
+  command: node a.test.js
+  files:
+    a.test.js: |
+      const { emit } = process;
+      require("node:test").test("cleans up", () => { process.emit = emit; });
+  expect: pass

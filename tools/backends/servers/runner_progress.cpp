@@ -134,6 +134,7 @@ bool RunnerProgress::on_event(RunnerEvent event, int process) {
   if (*runner.is_within_test) return false;
   if (runner.folder.empty()) runner.folder = find_process_(process).folder;
   runner.state.add(event);
+  if (event.kind == RunnerEvent::Kind::end) runner.last_stream = 0;
   has_failed_fast_ |= runner.state.has_failed_fast;
   if (!event.is_about_test()) return true;
   if (!event.file.empty())
@@ -326,9 +327,12 @@ bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
 // A final hook may set the exit code, and then usually prints its reason last.
 RunnerState RunnerProgress::Process::final_state() const {
   constexpr int kStandardError = 2;
+  static const LogPattern end_of_unittest("(^|\n)FAILED \\([^\n]*\n*$");
+  const auto errors = streams.find(kStandardError);
   RunnerState last = state;
   last.has_unnamed_error |=
-      (last_stream == kStandardError && streams.contains(kStandardError)) ||
+      (last_stream == kStandardError && errors != streams.end() &&
+       !end_of_unittest.match(errors->second.text)) ||
       has_unlisted_failure(visible_lines(redirected_output), state.failed.size());
   return last;
 }

@@ -108,7 +108,7 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     std::string redirected_output;  // All of it, unlike that in `streams`.
-    int last_stream = 0;
+    int last_stream = 0;            // Of its last write since the end of its run.
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;

@@ -27,6 +27,7 @@ function send(...fields) {
 }
 
 // Calls `listener` with the exit code. Tests count and remove the usual listeners.
+// REQUIRES: the program has not begun, because signal-exit restores the emit() that it has seen.
 function onExit(listener) {
   const { emit } = process;
   process.emit = function (event, code) {
@@ -134,26 +135,31 @@ function sendVitestTask(task, name, file) {
   return hasPassed;
 }
 
-// The first process of Vitest keeps all results in this class.
+// The first process of Vitest keeps all results in instances of the class StateManager.
+const vitestStates = new Set();
+
 function patchVitest(StateManager) {
   const { collectFiles } = StateManager.prototype;
-  const states = new Set();
   StateManager.prototype.collectFiles = function () {
-    states.add(this);
+    vitestStates.add(this);
     return collectFiles.apply(this, arguments);
   };
-  onExit(() => {
-    for (const file of [...states].flatMap((state) => state.getFiles())) {
+}
+
+function sendVitestResults() {
+  for (const state of vitestStates) {
+    for (const file of state.getFiles()) {
       const project = file.projectName ? `|${file.projectName}| ` : "";
       sendVitestTask(file, project + file.name, file.filepath);
     }
-    if ([...states].some((state) => state.getUnhandledErrors().length > 0)) send("error");
-  });
+    if (state.getUnhandledErrors().length > 0) send("error");
+  }
 }
 
 // Vitest consists of ES modules, and exports neither that class nor its instance. Without
 // registerHooks(), Node.js reads such modules with fs.promises.readFile().
 function awaitVitest() {
+  onExit(sendVitestResults);
   function extended(url, source) {
     if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
     process[Symbol.for("ordeal")] = patchVitest;
@@ -195,7 +201,6 @@ const nodeRun = {
   declared: 0,
   hasFailed: false,
   isOver: false,
-  awaitsExit: false,
   parents: new WeakMap(), // True if a subtest has passed.
 
   patch(Test) {
@@ -217,7 +222,7 @@ const nodeRun = {
     if (test.constructor.name === "FileTest") return;
     if (this.declared++ === 0) {
       send("begin");
-      this.awaitExit();
+      if (!isNodeTestFile && !isNodeTestCommand) process.on("exit", (code) => this.sendEnd(code));
     }
     this.open.add(test);
   },
@@ -246,18 +251,12 @@ const nodeRun = {
     try {
       const source = readFileSync(mainFile, "utf8").replace(/^\s*\/\*[^]*?\*\/|`[^`]*`/gm, "");
       if (!/["']node:test["']/.test(source)) return false;
-      // Without a top-level await, the file declares all of its tests at once.
-      const isAsynchronous = /^((const|let|var) [^=]*= )?await /m.test(source);
+      const isAsynchronous = /\bawait\b/.test(source); // Otherwise, it declares all tests at once.
       const calls = isAsynchronous ? source.match(/^(await )?(test|it|describe|suite)(\.\w+)?\(/gm) : null;
       return this.declared < (calls ? calls.length : 1);
     } catch (error) {
       return false;
     }
-  },
-
-  awaitExit() {
-    if (!this.awaitsExit) onExit((code) => this.sendEnd(code));
-    this.awaitsExit = true;
   },
 
   // A process that exits early loses tests, and perhaps the results of others.
@@ -286,7 +285,7 @@ function awaitNodeTest() {
       reporters.add(value);
     },
   });
-  if (isNodeTestFile || isNodeTestCommand) nodeRun.awaitExit();
+  if (isNodeTestFile || isNodeTestCommand) onExit((code) => nodeRun.sendEnd(code));
 }
 
 awaitNodeTest();
