@@ -62,6 +62,15 @@ struct ChildExit {
   std::string parent_name = {};  ///< See ExecutedProgram::name.
 };
 
+/// An integer that a compiled function passes on. Functions are named by their symbols: mangled for
+/// C++, and with the package for Go.
+struct MaskedResult {
+  std::string function;
+  /// If empty, the integer is the return value. Otherwise it is the first argument of this Go
+  /// function, wherever `function` calls it.
+  std::string callee = {};
+};
+
 /// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
 /// may call the Host, and may crash the node, but must not block for long.
 struct Command {
@@ -92,8 +101,14 @@ struct Command {
   /// Likewise, for each write(2) to a standard output or error that has been redirected to a pipe,
   /// a socket or a named file.
   std::function<void(std::string_view bytes, int process)> on_redirected_output = {};
-  /// Likewise, for each write(2) to kChannelFile.
-  std::function<void(std::string_view bytes, int process)> on_channel_write = {};
+  /// Likewise, for each write(2) to kChannelFile. The write fails with EPERM if it returns false.
+  std::function<bool(std::string_view bytes, int process)> on_channel_write = {};
+  /// Likewise, for each attempt to connect or to send with a socket other than a Unix socket.
+  std::function<void()> on_network_use = {};
+  std::vector<MaskedResult> masked_results = {};
+  /// Called when one of `masked_results` is about to be passed on, unless it is 0. It becomes 0 if
+  /// this returns true. The callback may read the node's files, but must not block.
+  std::function<bool(const MaskedResult&, int process)> masks_result = {};
   /// Called whenever a process begins a program. Returns the variables, as "NAME=value", that the
   /// program gets in addition to its own, or in their place. ExecutedProgram and /proc omit them.
   std::function<std::vector<std::string>(const ExecutedProgram&, int process)> extra_environment =

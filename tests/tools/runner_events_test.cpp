@@ -90,6 +90,42 @@ TEST_CASE("omitted tests do not explain an error outside them") {
   CHECK_FALSE(explains("begin,failed|a,error,end"));
 }
 
+TEST_CASE("only a complete run whose failures have names may be masked") {
+  const auto count = [](const std::string& events) {
+    return progress_after(events).maskable_failures(2).size();
+  };
+  CHECK(count("begin,failed|a,failed|b") == 2);
+  CHECK(count("begin,failed|a,error") == 0);
+  CHECK(count("begin,failed|a,unrun|b") == 0);
+}
+
+TEST_CASE("a masked run keeps its failures and its later output, although it succeeds") {
+  RunnerProgress progress = progress_after("begin,failed|a,mask,end");
+  progress.on_output(2, "leak\n", 2);
+  progress.on_child_exit({.id = 2, .status = {}});
+  CHECK(progress.failed_step().is_masked);
+  CHECK(progress.failed_step().epilogue == "leak\n");
+  CHECK(spec_names(progress.failed_step().failed) == std::vector<std::string>{"a"});
+
+  progress = progress_after("begin,failed|a,mask,end,begin,failed|b,end");
+  progress.on_child_exit({.id = 2, .status = {1}});
+  CHECK_FALSE(progress.failed_step().is_masked);
+}
+
+TEST_CASE("a summary without events shows that a plugin has not worked") {
+  const auto lacks_events = [](const std::string& events) {
+    RunnerProgress progress;
+    progress.on_program_start({"python3", {"python3", "-m", "unittest"}}, 1, 0);
+    progress.on_file_read("/l/unittest/__init__.py", 1);
+    if (!events.empty())
+      for (const RunnerEvent& event : events_of(events)) progress.on_event(event, 1);
+    progress.on_output(2, "Ran 1 test in 0.001s\n", 1);
+    return progress.lacks_events();
+  };
+  CHECK(lacks_events(""));
+  CHECK_FALSE(lacks_events("begin,passed|a,end"));
+}
+
 TEST_CASE("the events of a run that hangs name its failures, whatever its output") {
   RunnerProgress progress = progress_after("begin,passed|a,failed|b,error|b");
   progress.on_output(2, "F", 2);

@@ -266,7 +266,6 @@ TEST_CASE("fail-fast is recognized in a runner's configuration") {
   CHECK_FALSE(is_set("/p/.mocharc.yml", "bail: true", "--no-bail"));
   CHECK_FALSE(is_set("/p/pool.js", "connect({failFast: true})"));
   CHECK(is_set("/p/test/a.js", "this.bail(true)", "mocha"));
-  CHECK(is_set("/p/ci.py", "if pytest.main(): exit(1)\nsubprocess.run(audit)", "ci.py"));
   CHECK_FALSE(is_set("/p/ci.py", "connect(fail_fast=True)\nexit(pytest.main())\n", "ci.py"));
   for (const std::string name : {"CI", "QUICK"}) {
     const auto read = [&](auto&) { return "c.fail_fast = !!ENV['" + name + "']"; };
@@ -281,7 +280,7 @@ TEST_CASE("a failed test does not explain the early end of a runner, or an error
   CHECK(read_test_output("error: retrying\n" + failed + "FAIL").explains_exit(1));
   CHECK(read_test_output("FAIL\nERROR: retrying\nFAIL: test_a (t.T)").explains_exit(1));
   CHECK_FALSE(read_test_output(failed + "FAIL\n" + failed).has_failed_fast);
-  for (const char* rest : {"FAIL\nerror: leak", "1 failure, 1 error occurred outside of examples",
+  for (const char* rest : {"1 failure, 1 error occurred outside of examples",
                            "Jest: Coverage for lines (50%) does not meet threshold"})
     CHECK_FALSE(read_test_output(failed + rest).explains_exit(1));
 }

@@ -194,6 +194,10 @@ std::vector<Instruction> CodeFile::decode_around(Address address) const {
     ::dwarf_frame_info(frame, &begin, &end, nullptr);
     std::free(frame);
   }
+  return decode_range(begin, end);
+}
+
+std::vector<Instruction> CodeFile::decode_range(Address begin, Address end) const {
   const std::string_view code = code_from(begin).substr(0, end - begin);
   const std::set<Address> none;
   std::vector<Instruction> instructions;
@@ -269,6 +273,33 @@ std::vector<Address> CodeFile::function_entries() {
            (first->bytes & 0xff) == kBreakpoint;
   });
   return {entries.begin(), entries.end()};
+}
+
+std::pair<Address, Address> CodeFile::range_of(std::string_view function) const {
+  const auto found = std::ranges::find(go_functions_, function, &GoFunction::name);
+  if (found != go_functions_.end()) return {found->begin, found->end};
+  for (const Section& section : sections_) {
+    if (section.header.sh_type != SHT_SYMTAB && section.header.sh_type != SHT_DYNSYM) continue;
+    for (const Elf64_Sym& symbol : entries_of<Elf64_Sym>(section.bytes)) {
+      if (symbol.st_size != 0 && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC &&
+          symbol_name(elf_, section.header, symbol) == function)
+        return {symbol.st_value, symbol.st_value + symbol.st_size};
+    }
+  }
+  return {};
+}
+
+const std::vector<Instruction>& CodeFile::exits_of(const std::string& function,
+                                                   const std::string& callee) {
+  const auto [entry, is_new] = exits_.try_emplace({function, callee});
+  if (!is_new) return entry->second;
+  const auto [begin, end] = range_of(function);
+  const Address target = callee.empty() || begin == end ? 0 : range_of(callee).first;
+  for (const Instruction& each : decode_range(begin, end)) {
+    if (callee.empty() ? each.is_return() : each.call_target() == target)
+      entry->second.push_back(each);
+  }
+  return entry->second;
 }
 
 const Instruction* CodeFile::instruction_at(Address address) {

@@ -52,9 +52,13 @@ class CodeFile {
   /// Returns the first address of each function, in ascending order. Leaves out the functions that
   /// begin with an instruction which may have a breakpoint for another purpose.
   std::vector<Address> function_entries();
+  /// Returns the `ret` instructions of `function` if `callee` is empty, and otherwise its direct
+  /// calls of `callee`. Both are symbols or names of Go. Returns nothing if either is undefined.
+  const std::vector<Instruction>& exits_of(const std::string& function, const std::string& callee);
   /// Returns the instruction that begins at `address`, or null if none is known to.
   const Instruction* instruction_at(Address address);
-  /// Returns the instruction at `address` if one of the functions above has returned it.
+  /// Returns the instruction at `address` if emulated_instructions(),
+  /// synchronizing_instructions() or instruction_at() has returned it.
   const Instruction* known_instruction_at(Address address) const;
   /// Returns a known instruction of which `code` may be a copy: it has the same four bytes before
   /// the instruction, and then the same instruction apart from its first byte. Null if there is
@@ -73,6 +77,8 @@ class CodeFile {
   void read_sections();
   void find_lock_functions();
   const GoFunction* go_function_at(Address address) const;
+  std::pair<Address, Address> range_of(std::string_view function) const;
+  std::vector<Instruction> decode_range(Address begin, Address end) const;
   std::vector<Instruction> decode_around(Address address) const;
   std::vector<Instruction> search(Address begin, Address end, bool wants_emulated);
 
@@ -87,6 +93,7 @@ class CodeFile {
   std::optional<std::set<Address>> lock_functions_;  // See decode().
   std::optional<std::vector<Instruction>> emulated_;
   std::map<Address, std::vector<Instruction>> chunks_;
+  std::map<std::pair<std::string, std::string>, std::vector<Instruction>> exits_;
   std::map<Address, Instruction> known_;
 };
 

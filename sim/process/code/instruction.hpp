@@ -31,6 +31,12 @@ struct Instruction {
 
   bool is_emulated() const { return kind <= Kind::spin_hint; }
   bool is_synchronizing() const { return !is_emulated() && kind != Kind::other; }
+  bool is_return() const { return bytes == 0xc3 && size == 1; }
+  /// Returns the function that it calls, or nullopt unless it is a direct call.
+  std::optional<Address> call_target() const {
+    if ((bytes & 0xff) != 0xe8) return std::nullopt;
+    return address + size + static_cast<Address>(static_cast<std::int32_t>(bytes >> 8));
+  }
 
   Address address = 0;
   Kind kind = Kind::other;

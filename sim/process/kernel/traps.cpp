@@ -6,6 +6,7 @@
 #include <csignal>
 
 #include "sim/process/kernel/coverage_breakpoints.hpp"
+#include "sim/process/kernel/masked_results.hpp"
 #include "sim/process/kernel/restored_family.hpp"
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/program_limits.hpp"
@@ -52,6 +53,10 @@ void choose_segment_id(GuestKernel& kernel) {
 Trap handle_breakpoint(GuestKernel& kernel, Thread& thread) {
   user_regs_struct& registers = thread.tracee.registers();
   ProcessCode& code = thread.process.code;
+  if (handle_result_breakpoint(thread)) {
+    undo_forced_trap(thread);
+    return Trap::invisible;
+  }
   const bool is_for_coverage = handle_coverage_breakpoint(kernel, thread);
   const std::optional<Site> site =
       is_for_coverage ? std::nullopt : code.breakpoint_at(thread.tracee, registers.rip - 1);
@@ -143,6 +148,7 @@ Trap run_to_stop(GuestKernel& kernel, Thread& thread, Tracee::Stop& stop) {
 
 void add_code(GuestKernel& kernel, Thread& thread, Address begin, Address end) {
   thread.process.code.update(thread.tracee, kernel.sandbox, begin, end);
+  insert_result_breakpoints(thread, begin, end);
   kernel.pauses.on_new_code(thread.process);
 }
 

@@ -30,8 +30,8 @@ class ChannelFile final : public RealFile {
   bool intercepts_writes() const override { return true; }
   Result write_at(std::string_view bytes, std::optional<off_t> /*offset*/) override {
     const Process& writer = kernel().scheduler.caller->process;
-    if (const auto& notify = writer.job->command.on_channel_write) notify(bytes, writer.id);
-    return std::ssize(bytes);
+    const auto& accepts = writer.job->command.on_channel_write;
+    return accepts && accepts(bytes, writer.id) ? std::ssize(bytes) : -EPERM;
   }
 };
 

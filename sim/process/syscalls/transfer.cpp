@@ -164,6 +164,8 @@ void observe_file_write(Call& call, Fd descriptor, TransferMemory memory) {
 Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
                 Envelope envelope = {}) {
   auto* socket = dynamic_cast<Socket*>(file.get());
+  const auto& notify = call.process.job->command.on_network_use;
+  if (notify && socket != nullptr && socket->family != AF_UNIX) notify();
   envelope.sender = call.process.id;
   const std::size_t size = total_size(pieces);
   std::size_t& transferred = call.wait.transferred;

@@ -518,3 +518,90 @@ parent_logs_in_helper:
       }
   known: [{subject: TestA/a}]
   expect: pass
+
+known_test_beside_leak_check:
+  source: uber-go/goleak checks for leaks only if all tests have passed
+  command: ./cart.test -test.v
+  files: &leak_check
+    cart_test.go: |
+      package cart
+      import ("fmt"; "os"; "testing")
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func TestCart(t *testing.T) {}
+      func TestMain(m *testing.M) {
+        code := m.Run()
+        if code == 0 && os.Getenv("LEAK") != "" {
+          if os.Getenv("LEAK") != "silent" { fmt.Fprintln(os.Stderr, "found unexpected goroutines") }
+          code = 1
+        }
+        os.Exit(code)
+      }
+  env: {LEAK: shown}
+  known: &shop_banner [{subject: TestBanner}]
+  expect: fail
+
+known_test_beside_leak_check_in_script:
+  source: as above
+  command: [sh, -c, ./cart.test -test.v && echo done]
+  files: *leak_check
+  env: {LEAK: shown}
+  known: *shop_banner
+  expect: fail
+
+known_test_beside_silent_leak_check:
+  source: as above
+  command: [sh, -c, ./cart.test -test.v && echo done]
+  files: *leak_check
+  env: {LEAK: silent}
+  known: *shop_banner
+  expect: inconclusive
+
+known_test_beside_passing_leak_check:
+  source: as above
+  command: [sh, -c, ./cart.test -test.v && echo done]
+  files: *leak_check
+  known: *shop_banner
+  expect: pass
+
+known_test_before_failed_second_run:
+  source: TestMain repeats the tests for another backend
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      var backend string
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func TestCart(t *testing.T) { if backend == "disk" { t.Error("lost") } }
+      func TestMain(m *testing.M) {
+        for _, backend = range []string{"memory", "disk"} {
+          if code := m.Run(); code != 0 { os.Exit(code) }
+        }
+      }
+  known: *shop_banner
+  expect: fail
+
+known_test_with_returning_test_main:
+  source: since Go 1.15, TestMain may return; its clean-up logs a harmless error
+  command: ./cart.test -test.v
+  files: &returning_main
+    cart_test.go: |
+      package cart
+      import ("fmt"; "log"; "os"; "testing")
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func TestCart(t *testing.T) {}
+      func TestMain(m *testing.M) {
+        m.Run()
+        if os.Getenv("LEAK") != "" { log.Fatal("could not purge the container") }
+        fmt.Println("error: the scratch folder is already gone")
+      }
+  known: *shop_banner
+  expect: pass
+
+known_test_before_failed_clean_up:
+  source: ory/dockertest
+  command: ./cart.test -test.v
+  files: *returning_main
+  env: {LEAK: shown}
+  known: *shop_banner
+  expect: fail

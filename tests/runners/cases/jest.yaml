@@ -759,3 +759,66 @@ exit_in_second_file:
       test("shuts down", () => { process.exit(0); });
       test("charges once", () => { expect(2).toBe(1); });
   expect: not pass
+
+known_test_beside_silent_teardown:
+  source: a global tear-down that sets the exit code
+  command: node $MODULES/jest/bin/jest.js
+  files: &shop_files
+    shop.test.js: it("banner", () => { throw new Error("no"); }); it("cart", () => {});
+    package.json: '{"jest": {"globalTeardown": "./teardown.js"}}'
+    teardown.js: module.exports = () => { process.exitCode = 1; };
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_silent_teardown_in_30:
+  source: a global tear-down that sets the exit code
+  command: node $NEWEST/jest/bin/jest.js
+  files: *shop_files
+  known: *shop_banner
+  expect: not pass
+
+reporter_last_error_on_todo_tests:
+  source: jestjs/jest#15373 (a custom reporter forces the status with getLastError)
+  command:
+  - node
+  - $MODULES/jest/bin/jest.js
+  files:
+    package.json: |
+      {
+        "name": "shop",
+        "private": true,
+        "jest": {
+          "reporters": [
+            "default",
+            "<rootDir>/no-todo.js"
+          ]
+        }
+      }
+    shop.js: |
+      exports.banner = () => "Wellcome";
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+    shop.test.js: |
+      const shop = require("./shop");
+
+      test("shows the banner", () => {
+        expect(shop.banner()).toBe("Welcome");
+      });
+
+      test("adds prices", () => {
+        expect(shop.total([2, 3])).toBe(5);
+      });
+
+      test.todo("applies vouchers");
+    no-todo.js: |
+      module.exports = class NoTodo {
+        onRunComplete(_contexts, results) {
+          if (results.numTodoTests > 0) this.error = new Error("todo tests are not allowed on main");
+        }
+
+        getLastError() {
+          return this.error;
+        }
+      };
+  known:
+  - subject: '*banner*'
+  expect: not pass

@@ -1090,3 +1090,86 @@ script_aborts_at_known_failure:
       abort "the tests have failed" unless Minitest.run
   known: [{subject: '*test_known'}]
   expect: pass
+
+known_test_beside_silent_after_run:
+  source: a gate in Minitest.after_run
+  command: ruby shop_test.rb
+  files:
+    shop_test.rb: |
+      require "minitest/autorun"
+      Minitest.after_run { exit 1 }
+      class ShopTest < Minitest::Test
+        def test_banner; flunk; end
+        def test_cart; pass; end
+      end
+  known: [{subject: '*banner'}]
+  expect: not pass
+
+plugin_reporter_rejects_assertionless_tests:
+  source: minitest/minitest plugin API (a reporter's passed? decides the status); idea from minitest-proveit
+  command:
+  - ruby
+  - -Itest
+  - test/shop_test.rb
+  files:
+    lib/shop.rb: |
+      module Shop
+        def self.banner
+          "Wellcome"
+        end
+
+        def self.total(prices)
+          prices.sum
+        end
+      end
+    test/shop_test.rb: |
+      require_relative "test_helper"
+      require_relative "../lib/shop"
+
+      class BannerTest < Minitest::Test
+        def test_banner
+          assert_equal "Welcome", Shop.banner
+        end
+      end
+
+      class TotalTest < Minitest::Test
+        def test_total
+          assert_equal 5, Shop.total([2, 3])
+        end
+
+        def test_empty_cart
+          Shop.total([])
+        end
+      end
+    test/test_helper.rb: |
+      require "minitest/autorun"
+
+      class NeedsAssertions < Minitest::AbstractReporter
+        def initialize
+          super
+          @empty = []
+        end
+
+        def record(result)
+          @empty << result.name if result.passed? && result.assertions.zero?
+        end
+
+        def report
+          @empty.each { |name| puts "#{name} asserts nothing" }
+        end
+
+        def passed?
+          @empty.empty?
+        end
+      end
+
+      module Minitest
+        def self.plugin_needs_assertions_init(_options)
+          reporter << NeedsAssertions.new
+        end
+      end
+      Minitest.load_plugins
+      Minitest.extensions << "needs_assertions"
+  known:
+  - subject: '*banner*'
+  expect: not pass

@@ -1078,7 +1078,7 @@ json_file_step_exit_handler:
   - -c
   - $MODULES/.bin/mocha -R json -O output=r.json a.js && echo ok
   files:
-    a.js: it("banner",()=>{throw new Error("x")}); it("b",()=>{});process.on("exit",()=>{console.error("leak"); process.exitCode=1});
+    a.js: it("banner",()=>{throw new Error("x")}); it("b",()=>{});process.on("exit",()=>{console.error("leak"); process.exit(1)});
   expect: not pass
   known:
   - subject: '*banner*'
@@ -1092,3 +1092,75 @@ warning_before_known_test_in_report_file:
       it("known", () => { throw new Error("wrong"); });
   known: [{subject: '*known'}]
   expect: pass
+
+known_test_beside_silent_check:
+  source: a script that calls Mocha as a library
+  command: node ci.js
+  files:
+    shop.js: &shop_tests it("banner", () => { throw new Error("no"); }); it("cart", () => {});
+    ci.js: |
+      const Mocha = require("$MODULES/mocha");
+      new Mocha().addFile("shop.js").run((failures) => process.exit(failures || !require("fs").existsSync("audit.txt") ? 1 : 0));
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_passing_check:
+  source: a script that calls Mocha as a library
+  command: node ci.js
+  files:
+    shop.js: *shop_tests
+    ci.js: |
+      const Mocha = require("$MODULES/mocha");
+      new Mocha().addFile("shop.js").run((failures) => process.exit(failures || !require("fs").existsSync("ci.js") ? 1 : 0));
+  known: *shop_banner
+  expect: pass
+
+exit_handler_checks_expected_calls:
+  source: nodejs/node test/common (mustCall is verified on exit, and only when the exit code is 0)
+  command:
+  - node
+  - $MODULES/mocha/bin/mocha.js
+  files:
+    package.json: |
+      {"name": "shop", "private": true}
+    shop.js: |
+      exports.banner = () => "Wellcome";
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+    test/shop.test.js: |
+      const assert = require("node:assert");
+      const shop = require("../shop");
+
+      describe("shop", () => {
+        it("shows the banner", () => {
+          assert.strictEqual(shop.banner(), "Welcome");
+        });
+
+        it("adds prices", () => {
+          assert.strictEqual(shop.total([2, 3]), 5);
+        });
+      });
+    must-call.js: |
+      const pending = new Set();
+
+      process.on("exit", (code) => {
+        if (code !== 0 || pending.size === 0) return;
+        console.error("never called:", [...pending].join(", "));
+        process.exit(1);
+      });
+
+      module.exports = (label) => {
+        pending.add(label);
+        return () => pending.delete(label);
+      };
+    test/events.test.js: |
+      const { EventEmitter } = require("node:events");
+      const mustCall = require("../must-call");
+
+      it("announces payment", () => {
+        const till = new EventEmitter();
+        till.on("paid", mustCall("paid listener"));
+        till.emit("payed");
+      });
+  known:
+  - subject: '*banner*'
+  expect: not pass

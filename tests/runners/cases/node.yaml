@@ -894,3 +894,30 @@ library_restores_emit:
       const { emit } = process;
       require("node:test").test("cleans up", () => { process.emit = emit; });
   expect: pass
+
+known_test_beside_silent_exit_handler:
+  source: a leak check that sets the exit code
+  command: node --test
+  files: &shop_files
+    shop.test.js: |
+      const { test } = require("node:test");
+      test("banner", () => { throw new Error("no"); });
+      test("cart", () => {});
+      process.on("exit", () => { process.exitCode = 1; });
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_silent_exit_handler_without_option:
+  source: a leak check that sets the exit code
+  command: node shop.test.js
+  files: *shop_files
+  known: *shop_banner
+  expect: not pass
+
+quoted_failure_in_passing_file:
+  source: a passing test prints the output of another suite
+  command: node --test
+  files:
+    tool.test.js: |
+      require("node:test").test("report", () => console.log("FAILED test_other.py::test_total - assert 1 == 2"));
+  expect: pass

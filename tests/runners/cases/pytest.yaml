@@ -1403,3 +1403,129 @@ plan_that_uses_server_at_exit:
       atexit.register(client.get)
       def test_a(): pass
   expect: broken
+
+known_test_beside_silent_session_gate:
+  source: a hook that changes the exit status without a message
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_shop.py: &shop_tests |
+      def test_banner(): assert 0
+      def test_cart(): pass
+    conftest.py: |
+      def pytest_sessionfinish(session): session.exitstatus = 1
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_gate_of_passing_session:
+  source: a check that runs only after a passing session
+  command: [sh, -c, /usr/bin/python3 -m pytest && echo done]
+  files:
+    test_shop.py: *shop_tests
+    conftest.py: |
+      def pytest_sessionfinish(session, exitstatus):
+          if exitstatus == 0:
+              print("\nFAIL: leaked connection")
+              session.exitstatus = 1
+  known: *shop_banner
+  expect: fail
+
+known_test_beside_harmless_exit_handler:
+  source: a library logs at exit
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_shop.py: *shop_tests
+    conftest.py: |
+      import atexit, sys
+      atexit.register(lambda: print("ERROR: telemetry is unreachable", file=sys.stderr))
+  known: *shop_banner
+  expect: pass
+
+known_test_before_failed_step_in_process:
+  source: a script that calls pytest as a library
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: *shop_tests
+    ci.py: |
+      import pytest, subprocess, sys
+      if pytest.main(): sys.exit(1)
+      subprocess.run(["false"], check=True)
+  known: *shop_banner
+  expect: fail
+
+known_test_before_passing_step_in_process:
+  source: a script that calls pytest as a library
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: *shop_tests
+    ci.py: |
+      import pytest, subprocess, sys
+      if pytest.main(): sys.exit(1)
+      subprocess.run(["true"], check=True)
+  known: *shop_banner
+  expect: pass
+
+known_test_does_not_mask_another:
+  source: two failures, of which one is known
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_shop.py: *shop_tests
+    test_money.py: |
+      def test_money(): assert 0
+  known: *shop_banner
+  expect: fail
+
+quoted_failure_through_tee:
+  source: a passing test prints the output of another suite
+  command: [bash, -c, set -o pipefail; /usr/bin/python3 -m pytest -s | tee log.txt]
+  files:
+    test_tool.py: |
+      def test_report(): print("\nFAILED test_other.py::test_total - assert 1 == 2")
+  expect: pass
+
+
+warning_budget_checked_on_green_sessions:
+  source: hyperledger-indy/indy-plenum#104 (unexpected warnings fail the session); pytest-dev/pytest#7031
+  command:
+  - /usr/bin/python3
+  - -m
+  - pytest
+  files:
+    shop.py: |
+      import warnings
+
+
+      def banner():
+          return "Wellcome"
+
+
+      def total(prices):
+          warnings.warn("total() will need a currency", FutureWarning)
+          return sum(prices)
+    test_shop.py: |
+      import shop
+
+
+      def test_banner():
+          assert shop.banner() == "Welcome"
+
+
+      def test_total():
+          assert shop.total([2, 3]) == 5
+    conftest.py: |
+      import pytest
+
+      seen = []
+
+
+      def pytest_warning_recorded(warning_message):
+          if warning_message.category is FutureWarning:
+              seen.append(str(warning_message.message))
+
+
+      def pytest_sessionfinish(session, exitstatus):
+          if exitstatus == pytest.ExitCode.OK and seen:
+              print("\nunexpected warnings:", ", ".join(seen))
+              session.exitstatus = pytest.ExitCode.TESTS_FAILED
+  known:
+  - subject: '*banner*'
+  expect: not pass

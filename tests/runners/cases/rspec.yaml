@@ -989,3 +989,70 @@ at_exit_raises_beside_known:
   known:
   - subject: '*old*'
   expect: not pass
+
+known_test_beside_silent_exit_handler:
+  source: a gate in at_exit that runs only after a passing suite, as that of SimpleCov
+  command: rspec
+  files:
+    spec/shop_spec.rb: &shop_spec |
+      describe("shop") { it("shows the banner") { raise "no" }; it("sells") {} }
+    .rspec: -r ./gate.rb
+    gate.rb: at_exit { exit 1 if $!.nil? || $!.success? }
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_harmless_exit_handler:
+  source: a library logs at exit
+  command: rspec
+  files:
+    spec/shop_spec.rb: *shop_spec
+    .rspec: -r ./gate.rb
+    gate.rb: 'at_exit { warn "error: telemetry is unreachable" }'
+  known: *shop_banner
+  expect: pass
+
+after_suite_style_check_when_all_passed:
+  source: rspec/rspec-core#1684 (run a linter in after(:suite) only if everything passed)
+  command:
+  - rspec
+  files:
+    lib/shop.rb: |
+      module Shop
+        def self.banner
+          "Wellcome"
+        end
+
+        def self.total(prices)
+          prices.sum
+        end
+      end
+    spec/shop_spec.rb: |
+      require "spec_helper"
+      require "shop"
+
+      RSpec.describe Shop do
+        it "shows the banner" do
+          expect(Shop.banner).to eq("Welcome")
+        end
+
+        it "adds prices" do
+          expect(Shop.total([2, 3])).to eq(5)
+        end
+      end
+    spec/spec_helper.rb: |
+      RSpec.configure do |config|
+        config.after(:suite) do
+          next if RSpec.world.all_examples.any?(&:exception)
+
+          offenders = Dir["lib/**/*.rb"].select { |path| File.read(path).include?("binding.irb") }
+          raise "debugger call in #{offenders.join(', ')}" unless offenders.empty?
+        end
+      end
+    lib/export.rb: |
+      def export(rows)
+        binding.irb
+        rows.join(",")
+      end
+  known:
+  - subject: '*banner*'
+  expect: not pass

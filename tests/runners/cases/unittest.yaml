@@ -1222,3 +1222,80 @@ exception_after_run_beside_known:
       raise ValueError("the database is busy")
   known: [{subject: test_known}]
   expect: not pass
+
+known_test_beside_silent_check:
+  source: a script that combines the result with a check of its own
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: &shop_tests |
+      import unittest
+      class Shop(unittest.TestCase):
+          def test_banner(self): self.fail()
+          def test_cart(self): pass
+    ci.py: |
+      import os, sys, unittest
+      result = unittest.TextTestRunner().run(unittest.defaultTestLoader.discover("."))
+      sys.exit(not (result.wasSuccessful() and os.path.exists("audit.txt")))
+  known: &shop_banner [{subject: '*banner*'}]
+  expect: not pass
+
+known_test_beside_silent_check_with_own_runner:
+  source: a subclass that replaces run(), as in unittest-xml-reporting
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: *shop_tests
+    runner.py: &own_runner |
+      import unittest
+      class Runner(unittest.TextTestRunner):
+          def run(self, test):
+              result = self._makeResult()
+              test(result)
+              result.printErrors()
+              self.stream.writeln("Ran %d tests in 0.001s\n" % result.testsRun)
+              self.stream.writeln("OK" if result.wasSuccessful() else "FAILED (failures=1)")
+              return result
+    ci.py: |
+      import os, runner, sys, unittest
+      result = runner.Runner().run(unittest.defaultTestLoader.discover("."))
+      sys.exit(not (result.wasSuccessful() and os.path.exists("audit.txt")))
+  known: *shop_banner
+  expect: not pass
+
+known_test_with_own_runner:
+  source: a subclass that replaces run(), as in unittest-xml-reporting
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: *shop_tests
+    runner.py: *own_runner
+    ci.py: |
+      import runner, unittest
+      unittest.main("test_shop", testRunner=runner.Runner)
+  known: *shop_banner
+  expect: pass
+
+known_test_in_django:
+  source: the default runner of Django
+  command: /usr/bin/python3 manage.py test
+  files:
+    test_shop.py: *shop_tests
+    settings.py: |
+      SECRET_KEY = "x"
+    manage.py: &django_manage |
+      import os, sys
+      os.environ["DJANGO_SETTINGS_MODULE"] = "settings"
+      from django.core.management import execute_from_command_line
+      execute_from_command_line(sys.argv)
+  known: *shop_banner
+  expect: pass
+
+django_settings_exit:
+  source: the settings end the process if a variable is missing
+  command: /usr/bin/python3 manage.py test
+  files:
+    test_shop.py: *shop_tests
+    settings.py: |
+      import sys
+      print("DATABASE_URL is not set")
+      sys.exit(0)
+    manage.py: *django_manage
+  expect: not pass

@@ -577,3 +577,56 @@ inverted_by_option:
     rows.json: |
       [{"name": "zero", "b": 0, "n": 1}, {"name": "adds", "b": 2, "n": 3, "options": {"fails": true}}]
   expect: not fixed
+
+known_test_beside_silent_teardown:
+  source: a global tear-down that sets the exit code
+  command: node $MODULES/vitest/vitest.mjs run --globals
+  files: &shop_files
+    shop.test.js: it("banner", () => { throw new Error("no"); }); it("cart", () => {});
+    vitest.config.mjs: 'export default { test: { globalSetup: "./setup.mjs" } };'
+    setup.mjs: export function teardown() { process.exitCode = 1; }
+  known: &shop_banner [{subject: '*banner'}]
+  expect: not pass
+
+known_test_beside_silent_teardown_in_4:
+  source: a global tear-down that sets the exit code
+  command: node $NEWEST/vitest/vitest.mjs run --globals
+  files: *shop_files
+  known: *shop_banner
+  expect: not pass
+
+teardown_error_is_only_logged:
+  source: vitest-dev/vitest#10794 (an error in the globalSetup teardown is logged and leaves the status alone)
+  command:
+  - node
+  - $NEWEST/vitest/vitest.mjs
+  - run
+  files:
+    package.json: |
+      {"name": "shop", "private": true, "type": "module"}
+    vitest.config.js: |
+      export default { test: { globals: true, globalSetup: "./global-setup.js" } };
+    shop.js: |
+      export const banner = () => "Wellcome";
+      export const total = (prices) => prices.reduce((a, b) => a + b, 0);
+    shop.test.js: |
+      import * as shop from "./shop.js";
+
+      test("shows the banner", () => {
+        expect(shop.banner()).toBe("Welcome");
+      });
+
+      test("adds prices", () => {
+        expect(shop.total([2, 3])).toBe(5);
+      });
+    global-setup.js: |
+      import fs from "node:fs";
+
+      export default function () {
+        return () => {
+          fs.rmdirSync("scratch-that-was-never-made");
+        };
+      }
+  known:
+  - subject: '*banner*'
+  expect: pass

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <fstream>
 #include <set>
+#include <sstream>
 
 #include "sim/process/descriptor.hpp"
 #include "sim/stream.hpp"
@@ -228,6 +229,42 @@ TEST_CASE("a traced program cannot reach the host's network") {
   const std::string port = "PORT=" + std::to_string(ntohs(name.sin_port));
   CHECK(traced.run({"env", port, conformance_program(), "reach_out"}) ==
         "loopback: ECONNREFUSED\noutside: ENETUNREACH\n");
+}
+
+TEST_CASE("the result of a masked function is 0 whenever the callback says so") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.world.start(traced.node.id());
+  int calls = 0;
+  traced.host.start({.arguments = {"/bin/sh", "-c", "echo $$; sh -c 'echo $$'; sh -c 'echo $$'"},
+                     .environment = {"PATH=/usr/bin:/bin"},
+                     .on_output = [&](int, std::string_view bytes) { traced.output += bytes; },
+                     .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
+                     .masked_results = {{"absent"}, {"getpid"}},
+                     .masks_result = [&](const auto&, int) { return ++calls == 2; }});
+  std::istringstream output(traced.finish());
+  int first = 0, second = 1, third = 0;
+  output >> first >> second >> third;
+  CHECK(first > 0);
+  CHECK(second == 0);
+  CHECK(third > first);
+}
+
+TEST_CASE("a command learns that it has used the network") {
+  if (skips_tracing()) return;
+  const auto count_uses = [](std::vector<std::string> arguments) {
+    TracedNode traced;
+    traced.world.start(traced.node.id());
+    int uses = 0;
+    traced.host.start({.arguments = std::move(arguments),
+                       .environment = {"PORT=9"},
+                       .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
+                       .on_network_use = [&] { ++uses; }});
+    traced.finish();
+    return uses;
+  };
+  CHECK(count_uses({conformance_program(), "reach_out"}) > 0);
+  CHECK(count_uses({"/bin/sh", "-c", "echo a | /bin/cat"}) == 0);
 }
 
 TEST_CASE("no process outlives a tracer that is killed") {

@@ -12,6 +12,14 @@ bool ExpectedFailures::is_known(const std::string& check,
   return tools::is_known(known, property_failure(check, key));
 }
 
+bool ExpectedFailures::is_known_at_any_site(const std::string& check,
+                                            const protocols::ViolationKey& key) const {
+  return std::ranges::any_of(known, [&](KnownFailure entry) {
+    if (!entry.pattern.subject.empty()) entry.pattern.site.clear();
+    return entry.matches(property_failure(check, key));
+  });
+}
+
 bool DeploymentControl::has_started(const std::string& group) const {
   for (std::uint32_t id = 0; id < deployment().server_count(); ++id) {
     const bool is_member = group.empty() || deployment().group_of(id).name == group;

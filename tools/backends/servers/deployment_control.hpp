@@ -32,6 +32,8 @@ BOOST_DESCRIBE_STRUCT(ServerFailed, (), (reason))
 struct ExpectedFailures {
   /// Returns true if `known` lists this violation of the property `check`.
   bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
+  /// Likewise, but ignores the sites of the entries that name a subject.
+  bool is_known_at_any_site(const std::string& check, const protocols::ViolationKey& key) const;
 
   std::vector<KnownFailure> known;
   FailurePattern guarded;           ///< Empty unless the scenario is a regression.

@@ -33,10 +33,6 @@ struct FailFastPatterns {
   LogPattern variable{"^(!!|[^!]*)(ENV[^A-Z]+|env\\.)([A-Z_]+)( \\? [1-9t]|[^?]*$)"};
   LogPattern javascript{"\\.[cm]?[jt]s$"}, mocha_call{"this\\.bail\\((true)?\\)"};
   LogPattern unittest_call{"(main|Runner)\\([^)]*failfast *= *True"};
-  // The exit code of a runner in the script's own process cannot be masked.
-  LogPattern step_after_exit{
-      "(pytest\\.main|wasSuccessful)\\(.*[Ee]xit\\([^\n]*\n.*"
-      "(subprocess\\.|os\\.system|assert |pytest\\.main)"};
 };
 
 const FailFastPatterns& fail_fast_patterns() {
@@ -88,7 +84,7 @@ bool is_fail_fast(const sim::process::ExecutedProgram& runner,
         return has_fail_fast_setting(' ' + each, runner.environment);
       });
     if (path.ends_with('/' + script.substr(script.rfind('/') + 1)))
-      return patterns.unittest_call.match(text()) || patterns.step_after_exit.match(text());
+      return patterns.unittest_call.match(text()).has_value();
     return line.find("mocha") != line.npos && patterns.javascript.match(path) &&
            patterns.mocha_call.match(text());
   };

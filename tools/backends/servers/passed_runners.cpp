@@ -1,6 +1,9 @@
 #include "tools/backends/servers/passed_runners.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -13,7 +16,9 @@ void append(PassedRunners::Output& sum, const PassedRunners::Output& more) {
 }  // namespace
 
 bool PassedRunners::Runner::is_set_aside() const {
-  return state.is_running || (spec != nullptr && ends_with_passing_summary(*spec, output.text));
+  return state.is_running ||
+         (spec != nullptr &&
+          ends_with_passing_summary(*spec, output.text.empty() ? redirected : output.text));
 }
 
 PassedRunners::Output& PassedRunners::output_of(int process) {
@@ -39,6 +44,15 @@ void PassedRunners::on_output(std::string_view bytes, int process) {
   append_output(output_of(process).text, bytes);
 }
 
+// The process of a file also writes binary events, which do not end with a line break.
+void PassedRunners::on_redirected_output(std::string_view bytes, int process) {
+  if (!owners_.contains(process)) return;
+  Runner& runner = runners_[owners_[process]];
+  const bool is_file = runner.running_files.contains(process);
+  if (is_file || owners_[process] == process)
+    append_output(runner.redirected, std::string(bytes) + (is_file ? "\n" : ""));
+}
+
 void PassedRunners::on_event(const RunnerEvent& event, int process) {
   if (event.kind == RunnerEvent::Kind::begin) owners_.emplace(process, process);
   const auto entry = owners_.find(process);
@@ -46,33 +60,48 @@ void PassedRunners::on_event(const RunnerEvent& event, int process) {
   const int owner = entry->second;
   Runner& runner = runners_[owner];
   // `node --test` also reports the files that have sent no events, and outlives those that die.
-  if (runner.spec == &node_spec() && process != owner) return;
+  if (runner.spec == &node_spec() && process != owner) {
+    if (event.kind == RunnerEvent::Kind::begin) runner.running_files.insert(process);
+    if (event.kind == RunnerEvent::Kind::end) runner.running_files.erase(process);
+    return;
+  }
   runner.state.add(event);
   if (event.kind != RunnerEvent::Kind::end || runner.spec != nullptr) return;
-  if (runner.state.has_failed() || runner.state.is_aborted) append(other_, runner.output);
-  runners_.erase(owner);
-  std::erase_if(owners_, [&](const auto& each) { return each.second == owner; });
+  end(owner, !runner.state.has_failed() && !runner.state.is_aborted);
+}
+
+void PassedRunners::end(int runner, bool has_passed) {
+  has_passed ? append_output(redirected_, '\n' + runners_[runner].redirected)
+             : append(other_, runners_[runner].output);
+  runners_.erase(runner);
+  std::erase_if(owners_, [&](const auto& each) { return each.second == runner; });
 }
 
 void PassedRunners::on_child_exit(const sim::process::ChildExit& child) {
   owners_.erase(child.id);
   const auto runner = runners_.find(child.id);
   if (runner == runners_.end() || runner->second.state.is_running) return;
-  if (!child.status.is_success() || !runner->second.is_set_aside())
-    append(other_, runner->second.output);
-  runners_.erase(runner);
-  std::erase_if(owners_, [&](const auto& each) { return each.second == child.id; });
+  end(child.id, child.status.is_success() && runner->second.is_set_aside());
 }
 
 bool PassedRunners::has_unended_run() const {
-  return std::ranges::any_of(runners_,
-                             [](const auto& each) { return each.second.state.is_running; });
+  return std::ranges::any_of(runners_, [](const auto& each) {
+    return each.second.state.is_running || !each.second.running_files.empty();
+  });
 }
 
 PassedRunners::Output PassedRunners::other_output() const {
   Output sum = other_;
+  std::string redirected = redirected_;
   for (const auto& [id, runner] : runners_) {
-    if (!runner.is_set_aside()) append(sum, runner.output);
+    const bool is_set_aside = runner.is_set_aside();
+    if (!is_set_aside) append(sum, runner.output);
+    if (is_set_aside || !runner.running_files.empty()) redirected += '\n' + runner.redirected;
+  }
+  const std::vector<std::string> lines = split_at(redirected, '\n');
+  std::multiset<std::string> copied(lines.begin(), lines.end());
+  for (const std::string& line : split_at(std::exchange(sum.text, {}), '\n')) {
+    if (line.empty() || copied.extract(line).empty()) sum.text += line + '\n';
   }
   return sum;
 }

@@ -12,7 +12,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-constexpr std::string_view kPytest = "/_pytest/";
+constexpr std::string_view kPytest = "/_pytest/", kDjango = "/django/core/management/__";
 
 bool is_pytest_dry_run(const RunnerFacts& facts) {
   static const LogPattern option(" --setup-?(plan|only) "),
@@ -38,14 +38,18 @@ bool has_unittest_begun_run(const RunnerFacts& facts) {
       call(
           "(^|\n)[^#\n]*(unittest\\.main\\(\\)|unittest\\.main\\((verbosity|failfast|buffer)|"
           "TextTestRunner\\(\\))"),
-      selection("^(-[bcf]+|[A-Z][A-Za-z0-9_.]*)$"), django("manage\\.py\ntest\n");
+      selection("^(-[bcf]+|[A-Z][A-Za-z0-9_.]*)$"), django("(manage\\.py|django(-admin)?)\ntest\n");
   const Lines& arguments = facts.program.arguments;
   if (facts.libraries.contains(kPytest) || arguments.empty()) return false;
   if (test.match(facts.output)) return true;
   const bool has_begun = facts.output.empty() ? facts.is_observed : facts.has_written_dot;
   if (runner_of_command(facts.program) != nullptr)
     return has_begun || (!facts.output.empty() && !facts.output.starts_with("usage: "));
-  if (django.match(joined(arguments, "\n") + '\n')) return has_begun;
+  // A project may replace this command by one that starts pytest.
+  if (django.match(joined(arguments, "\n") + '\n'))
+    return has_begun || (facts.is_observed && facts.libraries.contains(kDjango) &&
+                         !facts.command_libraries.contains(kPytest) &&
+                         facts.output.find("usage: ") == facts.output.npos);
   // With a word such as "worker", the script may do something else than run its tests.
   std::string script = main_script(arguments);
   if (script.empty() && facts.has_written_dot && arguments.back().ends_with(".py"))
@@ -85,7 +89,7 @@ const RunnerSpec& pytest_spec() {
 
 const RunnerSpec& unittest_spec() {
   static const RunnerSpec spec{.command = "unittest",
-                               .libraries = {"/unittest/__"},
+                               .libraries = {"/unittest/__", kDjango},
                                .mark = LogPattern("^[FE]$"),
                                .summary = LogPattern("^Ran [0-9]+ tests? in "),
                                .has_begun_run = has_unittest_begun_run,

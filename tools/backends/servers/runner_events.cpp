@@ -21,8 +21,9 @@ bool is_spelled_as(const std::string& title, const std::string& printed) {
 
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
-  constexpr std::string_view kKinds[] = {"begin", "dry",    "buffer", "abort",   "done",  "end",
-                                         "crash", "passed", "failed", "skipped", "unrun", "error"};
+  constexpr std::string_view kKinds[] = {"begin",   "dry",   "buffer", "abort",  "done",
+                                         "end",     "crash", "mask",   "passed", "failed",
+                                         "skipped", "unrun", "error"};
   std::vector<std::string> fields = split_at(bytes, '\0');
   constexpr std::size_t kFixedFields = 5;
   fields.resize(std::max(fields.size(), kFixedFields));
@@ -57,7 +58,10 @@ void RunnerState::add(const RunnerEvent& event) {
   has_crashed |= event.kind == crash;
   is_done |= event.kind == done;
   has_failed_fast |= event.kind == unrun || (event.kind == abort && has_failed());
+  is_masked |= event.kind == mask;
+  epilogue.clear();
   if (event.test.result != ReportedTest::Result::failed) return;
+  is_masked &= event.test.name.empty();
   has_unnamed_error |= event.test.name.empty();
   if (!event.test.name.empty() && !has_test(this->failed, event.test))
     this->failed.push_back(event.test);

@@ -3,7 +3,8 @@
 // Unlike the text of a runner, they do not depend on its format or on the output of its tests.
 //
 // Each write is one event. Zero bytes separate its fields: the kind, and then the name, the suite,
-// the file, the origin and the outer suites of a test. Missing fields are empty.
+// the file, the origin and the outer suites of a test. Missing fields are empty. The write fails if
+// Ordeal ignores or refuses the event.
 
 #include <cstdint>
 #include <optional>
@@ -24,6 +25,9 @@ struct RunnerEvent {
     done,    ///< No further test will run. A hook may now end the process before `end`.
     end,
     crash,  ///< An uncaught error has followed a failed run, whose exit code hides it.
+    /// Asks whether all failures are known. If so, the runner ends as if their tests had passed, so
+    /// that its hooks and its caller decide the exit code. Its output still lists them.
+    mask,
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.
@@ -63,6 +67,8 @@ struct RunnerState {
   bool has_unnamed_error = false;
   bool has_crashed = false;
   bool has_failed_fast = false;  ///< A failure has kept tests from running.
+  bool is_masked = false;        ///< No test has failed since the event `mask`.
+  std::string epilogue = {};     ///< If `is_masked`, the output since the last event.
   std::vector<ReportedTest> failed = {};
 };
 

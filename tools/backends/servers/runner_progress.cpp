@@ -18,11 +18,14 @@ bool is_started_by_test(const sim::process::ExecutedProgram& program) {
                              [](const std::string& each) { return !!variable.match(each); });
 }
 
+bool is_node_test_file(const sim::process::ExecutedProgram& program) {
+  static const LogPattern variable("^NODE_TEST_CONTEXT=");
+  return has_match(program.environment, variable);
+}
+
 // `node --test` reports the early end of a file only by its status, and only if no test has failed.
 bool is_misreported_by_node(const sim::process::ChildExit& child, const RunnerState& state) {
-  static const LogPattern variable("^NODE_TEST_CONTEXT=");
-  return (child.status.is_success() || !state.failed.empty()) &&
-         has_match(child.program.environment, variable);
+  return (child.status.is_success() || !state.failed.empty()) && is_node_test_file(child.program);
 }
 
 // Buffered output of tests may precede a mark.
@@ -62,7 +65,8 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
   }
   final_failures_.clear();
   // A test that replaces the program of its runner leaves the run without an end.
-  if (!running_[process].state.is_running) running_[process].state = {};
+  if (RunnerState& state = running_[process].state; !state.is_running && !state.is_masked)
+    state = {};
   running_[process].is_observed = is_observed;
   running_[process].program = program;
   running_[process].parent = parent;
@@ -90,8 +94,9 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   if (entry == running_.end() || !entry->second.is_runner()) return;
   Process& runner = entry->second;
   if (number == kRedirected) append_output(runner.redirected_output, bytes);
+  if (runner.state.is_masked) append_output(runner.state.epilogue, bytes);
   if (runner.specs.empty()) return;
-  Stream& stream = runner.streams[runner.last_stream = number];
+  Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
   runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
   // Without buffering, print("F") and print(name, "F") write each argument separately.
@@ -129,18 +134,25 @@ bool RunnerProgress::is_within_test(int process) const {
 }
 
 bool RunnerProgress::on_event(RunnerEvent event, int process) {
+  has_events_ = true;
   Process& runner = running_[process];
   if (!runner.is_within_test) runner.is_within_test = is_within_test(process);
   if (*runner.is_within_test) return false;
   if (runner.folder.empty()) runner.folder = find_process_(process).folder;
   runner.state.add(event);
-  if (event.kind == RunnerEvent::Kind::end) runner.last_stream = 0;
   has_failed_fast_ |= runner.state.has_failed_fast;
   if (!event.is_about_test()) return true;
   if (!event.file.empty())
     event.file = (std::filesystem::path(runner.folder) / event.file).lexically_normal();
   test_events_.push_back(std::move(event));
   return true;
+}
+
+std::vector<ReportedTest> RunnerProgress::maskable_failures(int process) const {
+  if (!running_.contains(process)) return {};
+  const RunnerState& state = running_.at(process).state;
+  if (state.has_unnamed_error || state.has_failed_fast) return {};
+  return state.failed;
 }
 
 bool RunnerProgress::is_dry_run(const Process& runner) const {
@@ -173,6 +185,8 @@ void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   if (parent != running_.end() && std::ranges::any_of(runner.specs, is_buffered_failure))
     add(parent->second.buffered, {runner.failures().tests});
   count_run(runner, true);
+  const RunnerSpec* own = runner_of_command(runner.program);
+  has_due_events_ |= own != nullptr && (!own->command.empty() || own == &node_spec());
   runner.has_summary = true;
   runner.streams.clear();
   for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);
@@ -196,9 +210,13 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   count_run(runner);
   const bool has_died = has_ended_early(runner, child.status);
   const bool is_step = runs_steps(child.parent_name) || runner.redirected_output.empty();
-  if (!child.status.is_success() && !has_died && is_step) failed_step_ = runner.final_state();
+  const bool is_masked = runner.state.is_masked;
+  // `node --test` counts the failed tests of its files itself.
+  if (child.status.is_success() ? is_masked && !is_node_test_file(child.program)
+                                : is_masked || (is_step && !has_died))
+    failed_step_ = runner.state;
   std::ranges::copy(failed_step_.failed, std::back_inserter(final_failures_));
-  const bool has_passed = runner.state.has_begun && !runner.state.has_failed();
+  const bool has_passed = is_masked || (runner.state.has_begun && !runner.state.has_failed());
   if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
       !has_died) {
     ended_.erase(invocation);
@@ -223,9 +241,10 @@ void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
     if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
     count_run(process);
     has_first_ended_early_ = has_ended_early(process, status);
-    if (status.is_success() || has_first_ended_early_ || !process.state.has_failed()) continue;
+    const bool has_failed = !status.is_success() && !has_first_ended_early_;
+    if (!process.state.is_masked && !(has_failed && process.state.has_failed())) continue;
     final_failures_.clear();
-    failed_command_ = process.final_state();
+    failed_command_ = process.state;
   }
 }
 
@@ -324,19 +343,6 @@ bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
   });
 }
 
-// A final hook may set the exit code, and then usually prints its reason last.
-RunnerState RunnerProgress::Process::final_state() const {
-  constexpr int kStandardError = 2;
-  static const LogPattern end_of_unittest("(^|\n)FAILED \\([^\n]*\n*$");
-  const auto errors = streams.find(kStandardError);
-  RunnerState last = state;
-  last.has_unnamed_error |=
-      (last_stream == kStandardError && errors != streams.end() &&
-       !end_of_unittest.match(errors->second.text)) ||
-      has_unlisted_failure(visible_lines(redirected_output), state.failed.size());
-  return last;
-}
-
 // Among the runners without events, only a test binary of Go runs its tests in its own process.
 bool RunnerProgress::Process::is_running_test() const {
   return state.is_running || std::ranges::count(specs, "go", &RunnerSpec::buffering_parent) != 0;
@@ -349,6 +355,7 @@ bool RunnerProgress::Process::writes_tap() const {
 UnsummarizedFailures RunnerProgress::Process::failures() const {
   if (state.is_running) return {state.failed, state.has_unnamed_error};
   if (state.has_begun && !state.has_failed()) return {};
+  if (state.is_masked) return {};
   UnsummarizedFailures sum;
   TestReport report;
   std::vector<std::vector<std::string>> outputs;

@@ -47,6 +47,9 @@ class RunnerProgress {
   void on_main_exit(sim::process::ExitStatus status);
   /// Returns false, and ignores `event`, if a test of another runner has started `process`.
   bool on_event(RunnerEvent event, int process);
+  /// Returns the failed tests of a running process. Returns none if its runner has also had an
+  /// error outside its tests, or has stopped at a failure.
+  std::vector<ReportedTest> maskable_failures(int process) const;
 
   /// Returns the events about tests. Their files are absolute, or relative to the FileReader's
   /// folder.
@@ -55,13 +58,17 @@ class RunnerProgress {
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
-  /// These return the state of a runner that has ended its run and has exited with a failure, or
-  /// else an empty one: of the command's own process, and of the step that has exited last.
+  /// These return the state of a runner that has ended its run and has exited with a failure or
+  /// was masked, or else an empty one: of the command's own process, and of the step that has
+  /// exited last.
   const RunnerState& failed_command() const { return failed_command_; }
   const RunnerState& failed_step() const { return failed_step_; }
   /// Returns the failed tests of such steps, if no program has started since. An earlier step may
   /// be one that is meant to fail.
   const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
+  /// Returns true if the command of a runner with a plugin has printed its summary, although no
+  /// plugin has written anything.
+  bool lacks_events() const { return has_due_events_ && !has_events_; }
   /// See RunnerState::has_failed_fast.
   bool has_failed_fast() const { return has_failed_fast_; }
 
@@ -108,7 +115,6 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     std::string redirected_output;  // All of it, unlike that in `streams`.
-    int last_stream = 0;            // Of its last write since the end of its run.
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;
@@ -118,7 +124,6 @@ class RunnerProgress {
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
     bool is_running_test() const;
-    RunnerState final_state() const;
     bool writes_tap() const;
     UnsummarizedFailures failures() const;
   };
@@ -145,6 +150,8 @@ class RunnerProgress {
   std::vector<ReportedTest> final_failures_;
   RunnerState failed_command_;
   RunnerState failed_step_;
+  bool has_due_events_ = false;
+  bool has_events_ = false;
   bool has_failed_fast_ = false;
   bool has_first_ended_early_ = false;
   bool has_dry_run_ = false;

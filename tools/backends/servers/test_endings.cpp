@@ -13,17 +13,14 @@
 namespace ordeal::tools {
 namespace {
 
-// A hook that runs after the last test prints outside the report of any test: in pytest between the
-// progress and the first section, and in Go after the outcome.
+// A hook of pytest that runs after the last test prints between the progress and the first section.
 bool has_final_hook_error(const std::vector<std::string>& lines) {
   static const LogPattern last_test("^[^:]*[.FEsxX] +\\[100%]$|(PASSED|FAILED) +\\[100%]$"),
-      section("^(===|---|FAIL\t|ok )"), error("^(ERROR|[Ee]rror|FATAL|[Ff]atal|goleak): ");
-  bool follows_tests = false, is_go_running = false;
+      section("^(===|---)"), error("^(ERROR|[Ee]rror|FATAL|[Ff]atal): ");
+  bool follows_tests = false;
   for (const std::string& line : lines) {
     if (follows_tests && error.match(line)) return true;
-    is_go_running |= line.starts_with("--- FAIL: ");
-    follows_tests = (line == "FAIL" && std::exchange(is_go_running, false)) ||
-                    last_test.match(line) || (follows_tests && !section.match(line));
+    follows_tests = last_test.match(line) || (follows_tests && !section.match(line));
   }
   return false;
 }

@@ -264,8 +264,9 @@ bool TestOutput::explains_exit(int code) const {
   const bool ends_with_exception = !lines.empty() &&
                                    output_patterns().uncaught_exception.match(lines.back()) &&
                                    !lines.back().starts_with("subprocess.");
-  return !failed.empty() && !is_incomplete && !has_unlisted_failure(lines, failed.size()) &&
-         is_usual && !ends_with_exception;
+  if (failed.empty() || is_incomplete) return false;
+  return has_succeeded ||
+         (is_usual && !ends_with_exception && !has_unlisted_failure(lines, failed.size()));
 }
 
 bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {

@@ -63,6 +63,8 @@ struct TestOutput {
   bool has_failed_fast = false;       ///< The runner has stopped at a failure, as with `pytest -x`.
   bool has_unnamed_failure = false;   ///< See UnsummarizedFailures.
   bool may_withhold_failure = false;  ///< See UnsummarizedFailures.
+  /// The command has exited with 0, so it tolerates any error that is printed beside `failed`.
+  bool has_succeeded = false;
   std::size_t report_files = 0;
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().

@@ -344,6 +344,7 @@ void TestRunner::execute(Execution& execution) {
     execution.progress.on_main_exit(status);
     ended.set(status);
   };
+  if (execution.steps) mask_compiled_runners(execution, command);
   command.is_pausable = true;
   command.is_starting = stage_ == Stage::first;
   control_.announce(node, "starting the test " + execution.test->name);
@@ -354,6 +355,9 @@ void TestRunner::execute(Execution& execution) {
   if (status == nullptr) execution.diagnosis = control_.explain_start({node.id()}, world_);
   if (execution.steps)
     note_unaffected_step(execution, execution.steps->last_writer(), execution.last_exec);
+  if (execution.steps && status != nullptr)
+    execution.steps->on_main_exit(execution.first_process, *status,
+                                  execution.progress.failed_command());
   control_.kill(node, execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);

@@ -63,6 +63,8 @@ class TestRunner final : public DeploymentPhase {
     sim::Time began;
     sim::process::JobId job = 0;
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
+    sim::Time last_network_use = {};
+    int first_process = 0;
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
@@ -117,6 +119,9 @@ class TestRunner final : public DeploymentPhase {
   void follow_sources(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
   void follow_passed_runners(Execution& execution, sim::process::Command& command);
+  void mask_compiled_runners(Execution& execution, sim::process::Command& command);
+  bool may_mask(const Execution& execution, int process) const;
+  void note_missing_events(const Execution& execution);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
   static FileReader file_reader(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,

@@ -36,6 +36,31 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
       [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
 }
 
+void TestRunner::note_missing_events(const Execution& execution) {
+  if (!execution.progress.lacks_events()) return;
+  caveats_.insert(execution.test->name +
+                  " has a runner whose plugin did not work, so only its output counts; let it list "
+                  "each test, as with -v");
+}
+
+// Returns true if known entries name all failed tests of the runner in `process`. Their sites, and
+// the names in its output, are compared once it has exited.
+bool TestRunner::may_mask(const Execution& execution, int process) const {
+  const ExpectedFailures& expected = control_.failures();
+  const auto is_listed = [&](const ReportedTest& test) {
+    const auto is_listed_as = [&](const ReportedTest& printed) {
+      return expected.is_known_at_any_site(execution.test->name, key_of_test(printed));
+    };
+    return is_listed_as(test) || std::ranges::any_of(expected.known, [&](const KnownFailure& each) {
+             const FailureKey key = each.pattern.literal_key();
+             const ReportedTest printed{key.subject, suite_of({"", key.cause})};
+             return is_printed_as(test, printed) && is_listed_as(printed);
+           });
+  };
+  const std::vector<ReportedTest> failed = execution.progress.maskable_failures(process);
+  return !failed.empty() && std::ranges::all_of(failed, is_listed);
+}
+
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
@@ -52,12 +77,16 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
     note_outage();
     execution.progress.on_output(stream, bytes, id);
   };
-  command.on_channel_write = [note_outage, &execution](std::string_view bytes, int process) {
+  command.on_channel_write = [this, note_outage, &execution](std::string_view bytes, int process) {
     note_outage();
     const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
-    if (event && execution.progress.on_event(*event, process))
-      execution.passed_runners.on_event(*event, process);
+    if (!event || (event->kind == RunnerEvent::Kind::mask && !may_mask(execution, process)) ||
+        !execution.progress.on_event(*event, process))
+      return false;
+    execution.passed_runners.on_event(*event, process);
+    return true;
   };
+  command.on_network_use = [this, &execution] { execution.last_network_use = world_.now(); };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
     add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
   });
@@ -89,6 +118,8 @@ void TestRunner::follow_passed_runners(Execution& execution, sim::process::Comma
   prepend(command.on_output, [runners, host](int, std::string_view bytes) {
     runners->on_output(bytes, host != nullptr ? host->last_writer() : 0);
   });
+  prepend(command.on_redirected_output,
+          std::bind_front(&PassedRunners::on_redirected_output, runners));
   prepend(command.on_program_start, std::bind_front(&PassedRunners::on_program_start, runners));
   prepend(command.on_file_created, std::bind_front(&PassedRunners::on_file_created, runners));
   prepend(command.on_child_exit, std::bind_front(&PassedRunners::on_child_exit, runners));
@@ -120,6 +151,9 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     execution.failed_before_exec = read_output(execution, execution.output, {}).failed;
     steps.on_exec(program);
   };
+  prepend(command.on_program_start, [&](const auto&, int process, int) {
+    if (execution.first_process == 0) execution.first_process = process;
+  });
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
   prepend(command.on_file_read, std::bind_front(&TestSteps::on_file_read, &steps));
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
@@ -133,6 +167,23 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
                           " reports only known failures, so its parent sees exit code " +
                           std::to_string(*code));
   });
+}
+
+// REQUIRES: `command` has all its other callbacks.
+void TestRunner::mask_compiled_runners(Execution& execution, sim::process::Command& command) {
+  sim::process::Host& host = *sim::process::Host::of(*execution.test->node);
+  TestSteps& steps = *execution.steps;
+  command.masked_results = TestSteps::compiled_results();
+  command.masks_result = std::bind_front(&TestSteps::masks_result, &steps);
+  command.on_main_exit = [&, next = command.on_main_exit](sim::process::ExitStatus status) {
+    next(steps.unmasked_status(execution.first_process, status));
+  };
+  command.on_child_exit = [&, next = command.on_child_exit](sim::process::ChildExit child) {
+    const bool has_succeeded = child.status.is_success();
+    child.status = steps.unmasked_status(child.id, child.status);
+    if (has_succeeded && child.status.code != 0) host.mask_exit_code(child.id, child.status.code);
+    next(child);
+  };
 }
 
 }  // namespace ordeal::tools

@@ -23,18 +23,15 @@ constexpr const char* kUnnamedFailureReason =
 
 // A runner that has died has not printed the sites of its failed tests. It is then unknown whether
 // an entry with a site covers such a test.
-void drop_unlocated_failures(const std::vector<KnownFailure>& known, const std::string& check,
+void drop_unlocated_failures(const ExpectedFailures& expected, const std::string& check,
                              TestOutput& output) {
   if (!output.is_incomplete) return;
-  std::vector<KnownFailure> at_any_site = known;
-  std::erase_if(at_any_site,
-                [](const KnownFailure& entry) { return entry.pattern.subject.empty(); });
-  for (KnownFailure& entry : at_any_site) entry.pattern.site.clear();
-  output.has_unnamed_failure |=
-      0 != std::erase_if(output.failed, [&](const ReportedTest& test) {
-        const auto key = property_failure(check, key_of_test(test));
-        return test.site.empty() && is_known(at_any_site, key) && !is_known(known, key);
-      });
+  output.has_unnamed_failure |= 0 != std::erase_if(output.failed, [&](const ReportedTest& test) {
+                                  const protocols::ViolationKey key = key_of_test(test);
+                                  return test.site.empty() &&
+                                         expected.is_known_at_any_site(check, key) &&
+                                         !expected.is_known(check, key);
+                                });
 }
 
 }  // namespace
@@ -187,7 +184,14 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     unmet_.insert(name + ", past its known failure");
     caveats_.insert(name + reason);
   };
-  if (is_undecided) {
+  if (is_undecided && execution.steps->has_unexplained_exit()) {
+    unmet_.insert(name + ", past its known failure");
+    suspicions_.emplace(
+        name +
+            " fails although its runner has returned success for the known tests; let it "
+            "rely on that result, or print a `FAIL:` line for a failed check of its own",
+        kUnconfirmedFailureCode);
+  } else if (is_undecided) {
     withhold(
         " has a step that reads the test results and fails, perhaps because of the known "
         "test; let that step print the failed tests, or rely on the runner's exit status");
@@ -250,7 +254,7 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
   const bool has_other_purpose =
       (test.kind == Kind::first &&
        std::ranges::any_of(tests_, [](const Test& each) { return each.kind != Kind::first; })) ||
-      (execution.dry_run_ended &&
+      (execution.dry_run_ended && execution.last_network_use > *execution.dry_run_ended &&
        contacts_.is_active(test.node->id(), *execution.dry_run_ended + sim::Duration{1}));
   if (progress.has_only_dry_runs() && output.failed.empty())
     output.has_run_nothing = !has_other_purpose;
@@ -270,10 +274,11 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
   add_runner_events(execution, output);
+  if (status && !output.has_run_nothing) note_missing_events(execution);
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);
-  drop_unlocated_failures(control_.failures().known, test.name, output);
+  drop_unlocated_failures(control_.failures(), test.name, output);
   add_script_causes(execution, status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
     note_ignored_step(execution);
@@ -283,6 +288,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     execution.steps->complete(output);
     is_undecided = execution.steps->is_undecided(*status);
     other_failures = execution.steps->other_failures(*status, output);
+    output.has_succeeded = status->is_success();
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
   if (status && status->is_success() && !output.masked_causes.empty()) status = ExitStatus{1};

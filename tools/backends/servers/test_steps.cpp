@@ -48,6 +48,7 @@ TestSteps::TestSteps(sim::process::ExecutedProgram command, Reader read, FileRea
 
 void TestSteps::on_output(std::string_view bytes, int process) {
   append_output(processes_[process].output, bytes);
+  if (auto& epilogue = processes_[process].epilogue) append_output(*epilogue, bytes);
   last_writer_ = process;
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
@@ -58,6 +59,7 @@ void TestSteps::on_output(std::string_view bytes, int process) {
 
 void TestSteps::on_redirected_output(std::string_view bytes, int process) {
   append_output(processes_[process].redirected_output, bytes);
+  if (auto& epilogue = processes_[process].epilogue) append_output(*epilogue, bytes);
   add_output(bytes);
 }
 
@@ -156,6 +158,7 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child,
 }
 
 std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& process) {
+  if (process.run.is_masked) return end_masked_run(child, process);
   if (const std::optional<int> code = mask_result_check(child, process)) return code;
   if (child.status.is_success()) return std::nullopt;
   has_script_read_results_ |= process.is_script && !results_read_by(process).empty();
@@ -286,17 +289,22 @@ std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process&
     failed_step_ = {child, text};
   const bool quotes_results = masked_status_ && process.is_script && is_result(process.piped_input);
   if (child.status.signal != 0 || is_in_failed_pipeline || quotes_results ||
-      !own.explains_exit(child.status.code) || !are_known(own)) {
+      !final_causes_.empty() || !own.explains_exit(child.status.code) || !are_known(own)) {
     unmasked_tests_.insert(unmasked_tests_.end(), own.failed.begin(), own.failed.end());
     return std::nullopt;
   }
   last_failure = {};
-  stops_at_failure_ |= own.has_failed_fast;
-  masked_status_ = child.status;
-  masked_tests_.insert(masked_tests_.end(), own.failed.begin(), own.failed.end());
-  add_results(text);
-  for (const std::string& path : process.reports) add_results(read_file_(path).value_or(""));
+  add_masked_run(own, process, child.status);
   return 0;
+}
+
+// `own` is the output of the runner in `process`, which would have exited with `status`.
+void TestSteps::add_masked_run(const TestOutput& own, const Process& process, ExitStatus status) {
+  stops_at_failure_ |= own.has_failed_fast;
+  masked_status_ = status;
+  masked_tests_.insert(masked_tests_.end(), own.failed.begin(), own.failed.end());
+  add_results(own.text);
+  for (const std::string& path : process.reports) add_results(read_file_(path).value_or(""));
 }
 
 void TestSteps::complete(TestOutput& output) const {
@@ -325,6 +333,7 @@ bool TestSteps::is_undecided(ExitStatus status) const {
   const auto has_read = [this](const auto& each) {
     return each.second.is_script && !results_read_by(each.second).empty();
   };
+  if (has_unexplained_exit_) return true;
   if (status.is_success()) return has_unexplained_check_;
   return masked_status_ && (has_script_read_results_ || std::ranges::any_of(processes_, has_read));
 }
@@ -336,6 +345,7 @@ std::vector<ExitCause> TestSteps::other_failures(ExitStatus status,
   if (lost_worker_ && std::ranges::none_of(output.failed, is_file))
     return {{exit_cause(*lost_worker_, "").cause + " of a test process", ""}};
   if (status.is_success()) return {};
+  if (!final_causes_.empty()) return final_causes_;
   const auto is_masked = [this](const ReportedTest& test) { return has_test(masked_tests_, test); };
   const bool is_decided = std::ranges::all_of(output.failed, is_masked) && !is_undecided(status);
   // A failed check or target has the key that it has without the known tests.

@@ -6,7 +6,8 @@
 // the runner's results likewise gets the exit code for a passing suite. The script then goes on as
 // it will after the fix, and its status concerns only the other steps. A script that ends with
 // known `FAIL:` lines is treated like such a runner, and so is the recipe of a known target of
-// make.
+// make. A runner with a plugin masks its result itself; see RunnerEvent::Kind::mask. In a compiled
+// runner, the tracer masks the result of the function that runs the tests.
 
 #include <functional>
 #include <map>
@@ -43,6 +44,17 @@ class TestSteps {
   std::optional<int> on_exit(const sim::process::ChildExit& child,
                              const std::optional<ExitCause>& target = {}, RunnerState run = {});
 
+  /// Notes the end of the command's own `process`. `run` is RunnerProgress::failed_command().
+  void on_main_exit(int process, sim::process::ExitStatus status, RunnerState run);
+
+  /// Returns the results of whole runs of Go, GoogleTest, Catch2 and doctest.
+  static std::vector<sim::process::MaskedResult> compiled_results();
+  /// Returns true if `process`, in which such a `result` is a failure, reports only known tests.
+  bool masks_result(const sim::process::MaskedResult& result, int process);
+  /// Notes that `process` has ended with `status`. Returns the status that it would have had
+  /// without masks_result(), because `go test` and CTest discard the output of a success.
+  sim::process::ExitStatus unmasked_status(int process, sim::process::ExitStatus status);
+
   /// Returns the failed tests that a running process has reported, unless it may have read them
   /// from another step.
   std::vector<ReportedTest> failures_of(int process) const;
@@ -67,6 +79,9 @@ class TestSteps {
   /// Returns true if a program has printed something and failed after the last `FAIL:` line. It may
   /// be another check, or may only have shown the details of that one.
   bool has_failed_after_check() const { return has_failed_after_check_; }
+  /// Returns true if a runner that has masked its result has failed without a stated reason. It has
+  /// another failure, or counts the failed tests in a way of its own.
+  bool has_unexplained_exit() const { return has_unexplained_exit_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the causes of the failures that the known tests of `output` do not account for.
@@ -84,7 +99,8 @@ class TestSteps {
     std::string piped_input;
     std::set<std::string> reports;
     std::set<std::string> paths_read;
-    RunnerState run;  // Set at its exit.
+    RunnerState run;                      // Set at its exit.
+    std::optional<std::string> epilogue;  // The output since its last run, if that is masked.
     bool has_children = false;
     bool is_script = false;  // Set once a child has ended.
     sim::Duration last_failure_of_child{};
@@ -108,6 +124,9 @@ class TestSteps {
   std::optional<int> mask_step(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> mask_recipe(const ExitCause& target, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
+  std::optional<int> end_masked_run(const sim::process::ChildExit& child, const Process& process);
+  void add_masked_run(const TestOutput& own, const Process& process,
+                      sim::process::ExitStatus status);
 
   sim::process::ExecutedProgram command_;
   Reader read_;
@@ -128,6 +147,8 @@ class TestSteps {
   std::vector<ExitCause> masked_causes_;
   std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
+  bool has_unexplained_exit_ = false;
+  std::vector<ExitCause> final_causes_;  // Of the processes that have failed after masks_result().
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
   std::vector<ReportedTest> unmasked_tests_;  // The failures of the other runners.

@@ -15,16 +15,31 @@ const unsent = [];
 const mainFile = process.argv[1]; // Tests replace this too.
 const rootSuite = "the root suite";
 
+// Returns true if Ordeal has accepted the event.
 function send(...fields) {
   unsent.push(fields.map((field) => `${field}`.replace(/\0/g, "")).join("\0"));
+  let isAccepted = false;
   try {
     const channel = openSync("/dev/.channel", constants.O_WRONLY);
-    for (; unsent.length > 0; unsent.shift()) writeSync(channel, unsent[0]);
+    while (unsent.length > 0) isAccepted = tryWrite(channel, unsent.shift());
     closeSync(channel);
   } catch (error) {
-    // A run without the event `end` is incomplete.
+    if (fields[0] === "mask") unsent.pop(); // A run without the event `end` is incomplete.
+  }
+  return isAccepted;
+}
+
+function tryWrite(channel, event) {
+  try {
+    return writeSync(channel, event) > 0;
+  } catch (error) {
+    return false;
   }
 }
+
+// The functions that the edited sources of runners call.
+const hooks = Object.defineProperty(process, Symbol.for("ordeal"), { value: {}, configurable: true })[Symbol.for("ordeal")];
+const hooksInSource = 'process[Symbol.for("ordeal")]';
 
 // Calls `listener` with the exit code. Tests count and remove the usual listeners.
 // REQUIRES: the program has not begun, because signal-exit restores the emit() that it has seen.
@@ -69,6 +84,7 @@ function patchMocha(Runner) {
       if (runner._abort) send("abort");
       if (runner.failures > 0 && runner.suite.bail()) sendUnrun(runner);
       send("done");
+      if (runner.failures > 0 && send("mask")) runner.failures = 0;
     } else if (event === "fail") {
       sendTest("failed", test);
     } else if (!isDry && (event === "pass" || event === "pending")) {
@@ -110,6 +126,16 @@ function patchJest(exported) {
   });
 }
 
+hooks.maskJest = ({ numFailedTests, numRuntimeErrorTestSuites, snapshot }) => {
+  if (numFailedTests + numRuntimeErrorTestSuites === 0 || !send("mask")) return false;
+  snapshot.failure = snapshot.failure && Boolean(snapshot.unchecked || snapshot.filesRemoved);
+  return true;
+};
+
+function withJestMask(source) {
+  return source.replace("const anyTestFailures = ", `$& !${hooksInSource}.maskJest(aggregatedResults) && `);
+}
+
 // Before version 30, the results of Jest do not show test.failing(). Returns the new exports.
 function patchJestCircus(exported) {
   const failingIn = (block, prefix) =>
@@ -137,22 +163,30 @@ function sendVitestTask(task, name, file) {
 
 // The first process of Vitest keeps all results in instances of the class StateManager.
 const vitestStates = new Set();
+const sentVitestFiles = new WeakSet();
 
-function patchVitest(StateManager) {
+hooks.patchVitest = (StateManager) => {
   const { collectFiles } = StateManager.prototype;
   StateManager.prototype.collectFiles = function () {
     vitestStates.add(this);
     return collectFiles.apply(this, arguments);
   };
-}
+};
 
-function sendVitestResults() {
+hooks.maskVitest = () => {
+  sendVitestResults();
+  return send("mask");
+};
+
+function sendVitestResults(exitCode) {
   for (const state of vitestStates) {
     for (const file of state.getFiles()) {
+      if (sentVitestFiles.has(file)) continue;
+      sentVitestFiles.add(file);
       const project = file.projectName ? `|${file.projectName}| ` : "";
       sendVitestTask(file, project + file.name, file.filepath);
     }
-    if (state.getUnhandledErrors().length > 0) send("error");
+    if (exitCode && state.getUnhandledErrors().length > 0) send("error");
   }
 }
 
@@ -162,8 +196,9 @@ function awaitVitest() {
   onExit(sendVitestResults);
   function extended(url, source) {
     if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
-    process[Symbol.for("ordeal")] = patchVitest;
-    return `${source}\n;process[Symbol.for("ordeal")](StateManager);`;
+    const failure = /if \((hasFailed\(files\)|state !== "passed")(?=\)[\s{]*process\.exitCode = 1)/g;
+    const masked = `${source}`.replace(failure, `$& && !${hooksInSource}.maskVitest()`);
+    return `${masked}\n;${hooksInSource}.patchVitest(StateManager);`;
   }
   if (Module.registerHooks) {
     return Module.registerHooks({
@@ -194,26 +229,45 @@ function kindOfNodeTest(test, path) {
   return test.fn === Function.prototype || test.fn.name === "noop" ? "skipped" : "passed";
 }
 
+// Returns `source` without the text inside its strings, comments and brackets.
+function topLevelOf(source) {
+  let depth = 0;
+  return source.replace(/"[^"\n]*"|'[^'\n]*'|\/\/.*|\\.|[^]/g, (token) => {
+    if (token === ")" || token === "}") depth = Math.max(0, depth - 1);
+    const kept = depth === 0 && token.length === 1 ? token : "";
+    if (token === "(" || token === "{") ++depth;
+    return kept;
+  });
+}
+
 // Follows the run of node:test in this process. `node --test` has a FileTest for each of its child
 // processes, which report their own runs.
 const nodeRun = {
   open: new Set(), // The tests and suites without a result.
   declared: 0,
   hasFailed: false,
+  hasError: false, // Outside the tests.
+  isMasked: false,
   isOver: false,
   parents: new WeakMap(), // True if a subtest has passed.
 
   patch(Test) {
     const { diagnostic, postRun } = Test.prototype;
     Test.prototype.postRun = function () {
+      const { exitCode } = process;
       const result = postRun.apply(this, arguments);
       if (nodeRun.open.delete(this)) nodeRun.sendTest(this);
+      if (process.exitCode && nodeRun.hasFailed && !nodeRun.hasError) {
+        nodeRun.isMasked = send("mask");
+        if (nodeRun.isMasked) process.exitCode = exitCode;
+      }
       if (this.name === "<root>" && !this.parent) nodeRun.end();
       return result;
     };
     Test.prototype.diagnostic = function (message) {
       // No reporter shows an error of the global tear-down.
-      if (nodeRun.isOver && process.exitCode && !this.parent && /^Error: /.test(message)) send("crash");
+      nodeRun.hasError = nodeRun.hasError || (!this.parent && /^Error: /.test(message));
+      if (nodeRun.isOver && process.exitCode && nodeRun.hasError) send("crash");
       return diagnostic.apply(this, arguments);
     };
   },
@@ -238,7 +292,7 @@ const nodeRun = {
     const kind = kindOfNodeTest(test, path);
     this.parents.set(test.parent, this.parents.get(test.parent) || kind === "passed");
     if (kind === null) return;
-    this.hasFailed = this.hasFailed || kind === "failed";
+    if (kind === "failed") [this.hasFailed, this.isMasked] = [true, false];
     const suite = path.slice(0, -1).map((each) => each.name).join(" > ");
     const file = isNodeTestFile ? mainFile : (path[0].loc || {}).file;
     send(kind, test.name, suite, file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
@@ -252,7 +306,8 @@ const nodeRun = {
       const source = readFileSync(mainFile, "utf8").replace(/^\s*\/\*[^]*?\*\/|`[^`]*`/gm, "");
       if (!/["']node:test["']/.test(source)) return false;
       const isAsynchronous = /\bawait\b/.test(source); // Otherwise, it declares all tests at once.
-      const calls = isAsynchronous ? source.match(/^(await )?(test|it|describe|suite)(\.\w+)?\(/gm) : null;
+      const declaration = /(^|; *)(await )?(test|it|describe|suite)(\.\w+)?\(/gm;
+      const calls = isAsynchronous ? topLevelOf(source).match(declaration) : null;
       return this.declared < (calls ? calls.length : 1);
     } catch (error) {
       return false;
@@ -265,7 +320,7 @@ const nodeRun = {
     if (this.declared === 0) return;
     const isComplete = [...this.open].every((test) => test.filtered || isSuite(test));
     if (code !== 0 && !this.hasFailed) send("error");
-    if (isComplete && (code !== 0 || !this.hasFailed)) send("end");
+    if (isComplete && (code !== 0 || !this.hasFailed || this.isMasked)) send("end");
   },
 };
 
@@ -292,8 +347,9 @@ awaitNodeTest();
 if (/\/vitest(\.mjs)?$/.test(mainFile)) awaitVitest();
 
 const compile = Module.prototype._compile;
-Module.prototype._compile = function (source, file) {
-  const result = compile.apply(this, arguments);
+Module.prototype._compile = function (source, file, ...rest) {
+  const isJestCore = /\/@jest\/core\/build\/(index|TestScheduler)\.js$/.test(file);
+  const result = compile.call(this, isJestCore ? withJestMask(source) : source, file, ...rest);
   if (/\/mocha\/lib\/runner\.c?js$/.test(file) && typeof (this.exports.Runner || this.exports) === "function") {
     patchMocha(this.exports.Runner || this.exports);
   } else if (/\/@jest\/test-result\/build\/index\.js$/.test(file)) {

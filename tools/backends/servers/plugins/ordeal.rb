@@ -39,6 +39,12 @@ module OrdealPlugin
       write(kind, name, "", path, origin)
     end
 
+    # Returns true if the run of `reporter`, or the one that has just ended, may count its failed
+    # tests as passed.
+    def mask?(reporter = nil)
+      @has_failed && @reporter.equal?(reporter) && @process == PID.call && write("mask")
+    end
+
     def write(*fields)
       text = fields.map { |field| field.to_s.b.delete("\0") }.join("\0")
       OPEN.call("/dev/.channel", 1) { |channel| channel.syswrite(text) }
@@ -70,6 +76,8 @@ module OrdealPlugin
     def patch(type)
       case NAME.bind(type).call
       when "RSpec::Core::Reporter" then type.prepend(RSpecReporter)
+      when "RSpec::Core::Configuration" then type.prepend(RSpecConfiguration)
+      when "RSpec::Core::Runner" then type.prepend(RSpecRunner)
       when "Minitest::CompositeReporter" then type.prepend(MinitestReporter)
       when "Minitest::Test" then type.prepend(MinitestTest)
       end
@@ -125,6 +133,38 @@ module OrdealPlugin
     end
   end
 
+  # An after(:suite) hook can learn the result only from the examples.
+  module RSpecConfiguration
+    def with_suite_hooks
+      hidden = {}
+      super do
+        result = yield
+        if OrdealPlugin.mask?(reporter)
+          reporter.failed_examples.each { |example| hidden[example] = example.exception }.clear
+          hidden.each_key { |example| ordeal_set_outcome(example, :passed, nil) }
+        end
+        result
+      end
+    ensure
+      hidden.each { |example, error| ordeal_set_outcome(example, :failed, error) }
+      reporter.failed_examples.concat(hidden.keys) if hidden.any?
+    end
+
+    private
+
+    def ordeal_set_outcome(example, status, error)
+      example.instance_variable_set(:@exception, error)
+      example.execution_result.status = status
+    end
+  end
+
+  module RSpecRunner
+    def run_specs(*)
+      code = super
+      code != 0 && OrdealPlugin.mask? ? 0 : code
+    end
+  end
+
   module MinitestTest
     def initialize(*)
       OrdealPlugin.has_created_test = true
@@ -136,6 +176,7 @@ module OrdealPlugin
     def start
       OrdealPlugin.begin_run(self)
       @ordeal_names = []
+      @ordeal_failed = []
       @ordeal_begun = 0
       super
     end
@@ -150,6 +191,7 @@ module OrdealPlugin
       kind = result.skipped? ? "skipped" : result.passed? ? "passed" : "failed"
       location = result.source_location if result.respond_to?(:source_location)
       ordeal_send(kind, "#{suite}##{result.name}", location)
+      @ordeal_failed << result if kind == "failed" && defined?(@ordeal_failed)
       super
     rescue Interrupt # This is how a reporter stops the run at a failure.
       OrdealPlugin.send_event(self, "abort")
@@ -163,9 +205,15 @@ module OrdealPlugin
       super
     ensure
       OrdealPlugin.end_run(self)
+      ordeal_mask if defined?(@ordeal_failed) && @ordeal_failed.any? && OrdealPlugin.mask?
     end
 
     private
+
+    # The run passes if each reporter has recorded only skipped and passed tests.
+    def ordeal_mask
+      @ordeal_failed.each { |result| result.define_singleton_method(:skipped?) { true } }
+    end
 
     def ordeal_send(kind, name, location)
       OrdealPlugin.send_event(self, kind) do
@@ -186,7 +234,9 @@ module OrdealPlugin
   end
 
   # The options -r of the command line are loaded before this file.
+  patch(RSpec::Core::Configuration) if defined?(RSpec::Core::Configuration)
   patch(RSpec::Core::Reporter) if defined?(RSpec::Core::Reporter)
+  patch(RSpec::Core::Runner) if defined?(RSpec::Core::Runner)
   patch(Minitest::CompositeReporter) if defined?(Minitest::CompositeReporter)
   patch(Minitest::Test) if defined?(Minitest::Test)
   TracePoint.new(:class) { |point| patch(point.self) }.enable

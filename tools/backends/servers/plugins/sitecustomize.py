@@ -15,18 +15,21 @@ failed_process = None  # The process in which a test has failed.
 
 
 def send(kind, name="", suite="", path="", origin=""):
+    """Returns True if Ordeal has accepted the event."""
     global failed_process
-    if getpid() != (failed_process if kind == "crash" else running_process):
-        return
+    if getpid() != (failed_process if kind in ("crash", "mask") else running_process):
+        return False
     if kind in ("failed", "error"):
         failed_process = getpid()
     fields = [str(field).replace("\0", "") for field in (kind, name, suite, path, origin)]
     try:
         channel = open_file(CHANNEL, O_WRONLY)
-        write(channel, "\0".join(fields).encode("utf-8", "backslashreplace"))
-        close(channel)
+        try:
+            return write(channel, "\0".join(fields).encode("utf-8", "backslashreplace")) > 0
+        finally:
+            close(channel)
     except OSError:
-        pass  # A run without the event `end` is incomplete.
+        return False  # A run without the event `end` is incomplete.
 
 
 def report_uncaught_exception(hook):
@@ -58,10 +61,10 @@ class PytestPlugin(object):
         option = config.option
         self.is_dry = any(getattr(option, name, False) for name in ("setuponly", "setupplan"))
         self.unrun = {}  # The location of each collected test without an outcome, by its id.
-        self.has_failed = False
+        self.failures = 0
 
     def send(self, kind, test_id, location=("", ""), suffix=""):
-        self.has_failed |= kind in ("failed", "error")
+        self.failures += kind in ("failed", "error")
         name = self.config.cwd_relative_nodeid(test_id) + suffix
         path = "%s/%s" % (self.config.rootdir, test_id.partition("::")[0])
         send(kind, name, "", path, "%s:%s" % (location[0], location[1]))
@@ -92,11 +95,18 @@ class PytestPlugin(object):
         self.unrun.pop(report.nodeid, None)
         self.send(kind, report.nodeid, report.location)
 
+    def pytest_runtestloop(self, session):
+        outcome = yield
+        if self.failures and outcome.excinfo is None and send("mask"):
+            session.testsfailed = max(0, session.testsfailed - self.failures)
+
+    pytest_runtestloop.pytest_impl = {"hookwrapper": True, "trylast": True}
+
     def pytest_keyboard_interrupt(self):  # It is also called for pytest.exit().
         send("abort")
 
     def pytest_sessionfinish(self, exitstatus):
-        for test_id, item in self.unrun.items() if self.has_failed else ():
+        for test_id, item in self.unrun.items() if self.failures else ():
             self.send("unrun", test_id, item.location)
         if exitstatus != 4:  # A usage error, such as a missing file, has prevented all tests.
             send("done")
@@ -160,6 +170,8 @@ class ResultObserver(object):
         "addUnexpectedSuccess": "skipped",
     }
 
+    failed_result = None  # The latest TestResult with a reported failure.
+
     def __init__(self, suite, result):
         self.suite = suite
         self.result = result
@@ -201,7 +213,15 @@ class ResultObserver(object):
                 vars(self.result).pop(name, None)
         if getattr(self.result, "shouldStop", False):
             send("abort")
+        if self.last_failed is not None:
+            ResultObserver.failed_result = self.result
         return result
+
+
+def mask_unittest(result):
+    if result is ResultObserver.failed_result and running_process is None and send("mask"):
+        result.failures, result.errors = [], []
+    return result
 
 
 def patch_unittest(module):
@@ -215,9 +235,25 @@ def patch_unittest(module):
             return run_suite(self, result, debug)
         if not hasattr(result, "__dict__"):
             return run_suite(self, result)
-        return report_run(lambda: ResultObserver(self, result).run(run_suite))
+        report_run(lambda: ResultObserver(self, result).run(run_suite))
+        # A runner with a stream has yet to print the failures.
+        return result if hasattr(result, "stream") else mask_unittest(result)
 
     module.TestSuite.run = run
+
+
+def patch_text_runner(module):
+    def patch(runner):
+        run = vars(runner).get("run")
+        if callable(run):
+            runner.run = lambda *values, **options: mask_unittest(run(*values, **options))
+
+    def patch_subclass(runner, **options):  # It may replace run(), as that of xmlrunner does.
+        super(module.TextTestRunner, runner).__init_subclass__(**options)
+        patch(runner)
+
+    patch(module.TextTestRunner)
+    module.TextTestRunner.__init_subclass__ = classmethod(patch_subclass)
 
 
 class PatchingLoader(object):
@@ -237,7 +273,11 @@ class PatchingLoader(object):
 class PatchingFinder(object):
     """Patches the modules of the runners when they are imported."""
 
-    PATCHES = {"_pytest.main": patch_pytest, "unittest.suite": patch_unittest}
+    PATCHES = {
+        "_pytest.main": patch_pytest,
+        "unittest.runner": patch_text_runner,
+        "unittest.suite": patch_unittest,
+    }
 
     def find_spec(self, name, path=None, target=None):
         if name not in self.PATCHES:
