@@ -107,7 +107,8 @@ struct Command {
   std::function<void()> on_network_use = {};
   std::vector<MaskedResult> masked_results = {};
   /// Called when one of `masked_results` is about to be passed on, unless it is 0. It becomes 0 if
-  /// this returns true. The callback may read the node's files, but must not block.
+  /// this returns true. It is required if there are any. It may read the node's files, but must not
+  /// block.
   std::function<bool(const MaskedResult&, int process)> masks_result = {};
   /// Called whenever a process begins a program. Returns the variables, as "NAME=value", that the
   /// program gets in addition to its own, or in their place. ExecutedProgram and /proc omit them.

@@ -112,7 +112,7 @@ TEST_CASE("the failures of a test file of Perl count until the summary of prove"
   CHECK(progress.failures().tap.empty());
 
   TestOutput output = read_test_output("a.t .. ok\nResult: PASS\n");
-  output.cases = progress.prove_results();
+  for (const ProveResult& each : progress.prove_results()) output.cases.push_back(each.test);
   CHECK(output.has_passed({"test 1 of a.t"}));
   CHECK_FALSE(output.has_passed({"test 2 of a.t"}));
   CHECK_FALSE(output.has_passed({"test 4 of a.t"}));

@@ -37,6 +37,50 @@ TEST_CASE("the summary of prove lists the failed tests of each file") {
   CHECK(!read_test_output(summary + "  Parse errors: Bad plan.").explains_exit(1));
 }
 
+TEST_CASE("a file of prove that dies after its plan has another failure") {
+  const auto explains = [](const std::string& status) {
+    return read_test_output("Test Summary Report\na.t (Wstat: " + status +
+                            " Tests: 3 Failed: 2)\n  Failed tests:  1-2\n")
+        .explains_exit(1);
+  };
+  CHECK(explains("512 (exited 2)"));
+  CHECK(explains("256"));
+  CHECK_FALSE(explains("65280 (exited 255)"));
+}
+
+TEST_CASE("a test of prove is named by its description if that is unique") {
+  const TestFiles files{.prove_results = read_prove_file(
+                            {"perl", "a.t"}, "not ok 1 - total\nnot ok 2 - row\nok 3 - row\n")};
+  const TestOutput output = read_test_output(
+      "Test Summary Report\na.t (Wstat: 512 Tests: 3 Failed: 2)\n  Failed tests:  1-2\n", files);
+  CHECK(joined(spec_names(output.failed), ",") == "total,test 2 of a.t");
+  CHECK(output.failed.front().suite == "a.t");
+}
+
+TEST_CASE("a test has a failure for each of its sites") {
+  const auto section = [](const std::string& subtest, int line) {
+    return "____ test_page " + subtest + " ____\nE   assert 0\na.py:" + std::to_string(line) +
+           ": AssertionError\n";
+  };
+  const TestOutput output = read_test_output(
+      section("[banner]", 4) + section("(row=1)", 6) + section("(row=2)", 6) +
+      "____ test_page ____\ncontains 3 failed subtests\nFAILED a.py::test_page - contains 3\n");
+  CHECK(joined(output.failed, ",", [](const ReportedTest& test) { return test.site; }) ==
+        "a.py:4 [banner],a.py:6 (row=N)");
+  CHECK(read_test_output(section("[banner]", 4) + "SUBFAILED[banner] a.py::test_page - no\n")
+            .failed.at(0)
+            .site == "a.py:4 [banner]");
+}
+
+TEST_CASE("a test of CTest whose fixture has failed is skipped") {
+  const TestOutput output = read_test_output(
+      "Failed test dependencies: db\n2/3 Test #2: total ......***Not Run   0.00 sec\n"
+      "3/3 Test #3: absent ......***Not Run   0.00 sec\n0% tests passed\n"
+      "The following tests FAILED:\n\t 1 - db (Failed)\n\t 2 - total (Not Run)\n"
+      "\t 3 - absent (Not Run)\n");
+  CHECK(joined(spec_names(output.failed), ",") == "db,absent");
+}
+
 TEST_CASE("a test that GoogleTest has only listed has not passed") {
   const auto has_passed = [](const std::string& attributes) {
     return read_test_output(

@@ -278,6 +278,8 @@ std::vector<Address> CodeFile::function_entries() {
 std::pair<Address, Address> CodeFile::range_of(std::string_view function) const {
   const auto found = std::ranges::find(go_functions_, function, &GoFunction::name);
   if (found != go_functions_.end()) return {found->begin, found->end};
+  // A program of Go without that table is too old to pass its values in registers.
+  if (std::ranges::count(sections_, ".go.buildinfo", &Section::name) != 0) return {};
   for (const Section& section : sections_) {
     if (section.header.sh_type != SHT_SYMTAB && section.header.sh_type != SHT_DYNSYM) continue;
     for (const Elf64_Sym& symbol : entries_of<Elf64_Sym>(section.bytes)) {

@@ -605,3 +605,41 @@ known_test_before_failed_clean_up:
   env: {LEAK: shown}
   known: *shop_banner
   expect: fail
+
+known_test_beside_package_that_fails_without_test:
+  source: uber-go/goleak in another package than the known test
+  command: go test -vet=off ./...
+  files: &two_packages
+    go.mod: module example.com/shop
+    a/a_test.go: |
+      package a
+      import "testing"
+      func TestBanner(t *testing.T) { t.Error("no") }
+    b/b_test.go: |
+      package b
+      import ("os"; "testing")
+      func TestCart(t *testing.T) {}
+      func TestMain(m *testing.M) { m.Run(); if os.Getenv("LEAK") != "" { os.Exit(1) } }
+  env: {LEAK: silent}
+  known: *shop_banner
+  expect: fail
+
+known_test_beside_passing_package:
+  source: as above
+  command: go test -vet=off ./...
+  files: *two_packages
+  known: *shop_banner
+  expect: pass
+
+known_test_before_benchmark:
+  source: a review
+  command: ./cart.test -test.v -test.bench=. -test.benchtime=1x
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func BenchmarkX(b *testing.B) { b.Fatal("lost") }
+  known:
+  - subject: TestBanner
+  expect: not pass

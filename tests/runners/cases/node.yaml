@@ -921,3 +921,27 @@ quoted_failure_in_passing_file:
     tool.test.js: |
       require("node:test").test("report", () => console.log("FAILED test_other.py::test_total - assert 1 == 2"));
   expect: pass
+
+exit_code_set_after_known_test:
+  source: a review
+  command: node a.test.js
+  files:
+    a.test.js: |
+      const { test } = require("node:test");
+      test("banner", () => { throw new Error("no"); });
+      test("cart", () => { console.error("Error: leak"); process.exitCode = 1; });
+  known:
+  - subject: '*banner'
+  expect: not pass
+
+exit_code_set_after_known_test_in_child:
+  source: a review
+  command: node --test
+  files:
+    a.test.js: |
+      const { test } = require("node:test");
+      test("banner", () => { throw new Error("no"); });
+      test("cart", () => { console.error("Error: leak"); process.exitCode = 1; });
+  known:
+  - subject: '*banner*'
+  expect: not pass

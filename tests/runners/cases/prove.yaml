@@ -88,7 +88,7 @@ timer_jobs:
     t/pod.t: |
       use strict; use Test::More;
       plan skip_all => "author test";
-  known: [{subject: test 2 of t/a.t}]
+  known: [{subject: shows the banner}]
   expect: pass
 
 dies_after_known:
@@ -104,7 +104,7 @@ dies_after_known:
     t/b.t: |
       use strict; use Test::More;
       ok 1; done_testing;
-  known: [{subject: test 2 of t/a.t}]
+  known: [{subject: shows the banner}]
   expect: not pass
 
 todo_subtest:
@@ -272,3 +272,47 @@ data_section_rows_module_fixed:
       sub trim { my $s = shift; $s =~ s/^\s+|\s+$//g; $s }
       1;
   expect: fixed
+
+known_test_removed_before_guarded_one:
+  source: a tester; the guarded test moves to the position of the known one
+  command: prove t
+  files: &two_failures
+    t/a.t: use Test::More; ok 0, "banner"; ok 0, "total"; done_testing;
+  known: &banner_test [{subject: banner}]
+  edit:
+    t/a.t: use Test::More; ok 0, "total"; ok 1, "new"; done_testing;
+  expect: fails
+
+test_inserted_before_skipped_one:
+  source: a tester
+  command: prove t
+  files:
+    t/a.t: use Test::More; ok 1, "loads"; ok 0, "total"; done_testing;
+  edit:
+    t/a.t: 'use Test::More; ok 1, "loads"; ok 1, "new"; SKIP: { skip "flaky", 1 } done_testing;'
+  expect: not fixed
+
+test_inserted_with_fix:
+  source: a tester
+  command: prove t
+  files: *two_failures
+  known: *banner_test
+  edit:
+    t/a.t: use Test::More; ok 1, "new"; ok 0, "banner"; ok 1, "total"; done_testing;
+  expect: fixed
+
+dies_after_plan_beside_known_test:
+  source: a tester
+  command: prove t
+  files:
+    t/a.t: use Test::More; ok 0, "banner"; ok 1, "cart"; done_testing; die "audit";
+  known: *banner_test
+  expect: not pass
+
+repeated_description:
+  source: a description that does not identify its test
+  command: prove t
+  files:
+    t/a.t: use Test::More; ok 0, "status"; ok 1, "status"; done_testing;
+  known: [{subject: test 1 of t/a.t}]
+  expect: pass

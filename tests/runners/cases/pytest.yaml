@@ -1529,3 +1529,20 @@ warning_budget_checked_on_green_sessions:
   known:
   - subject: '*banner*'
   expect: not pass
+
+quoted_failure_beside_real_one:
+  source: a review
+  command:
+  - bash
+  - -c
+  - /usr/bin/python3 -m pytest -s test_tool.py > log.txt; /usr/bin/python3 -S -m unittest test_shop; true
+  files:
+    test_shop.py: |
+      import unittest
+      class Shop(unittest.TestCase):
+          def test_banner(self): self.fail()
+          def test_cart(self): pass
+    test_tool.py: |
+      import subprocess
+      def test_report(): print("\n"+subprocess.run("/usr/bin/python3 -S -m unittest test_shop 2>&1",shell=True,capture_output=True,text=True).stdout)
+  expect: not pass

@@ -1299,3 +1299,88 @@ django_settings_exit:
       sys.exit(0)
     manage.py: *django_manage
   expect: not pass
+
+runner_keeps_its_signature:
+  source: a review
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_shop.py: |
+      import unittest, inspect
+      class R(unittest.TextTestRunner):
+          @staticmethod
+          def run(t): return 1
+      class Shop(unittest.TestCase):
+          def test_a(self): self.assertIn("test", inspect.signature(unittest.TextTestRunner.run).parameters)
+          def test_b(self): self.assertEqual(R().run(3), 1)
+  expect: pass
+
+known_site_with_own_report:
+  source: a review
+  command: /usr/bin/python3 ci.py
+  files:
+    test_shop.py: |
+      import unittest
+      class Shop(unittest.TestCase):
+          def test_banner(self): self.fail()
+          def test_cart(self): pass
+    ci.py: |
+      import io, sys, unittest
+      r = unittest.TextTestRunner(stream=io.StringIO()).run(unittest.defaultTestLoader.discover("."))
+      for t, tb in r.failures: print("="*70 + "\nFAIL: %s\n" % t + "-"*70 + "\n" + tb)
+      print("-"*70 + "\nRan %d tests in 0.001s\n" % r.testsRun)
+      print("OK" if r.wasSuccessful() else "FAILED (failures=1)")
+      sys.exit(not r.wasSuccessful())
+  known:
+  - subject: '*banner*'
+    site: '*test_shop.py*'
+  expect: pass
+
+django_runner_in_subprocess:
+  source: a review
+  command: /usr/bin/python3 manage.py test
+  files:
+    manage.py: |
+      import os, sys
+      os.environ["DJANGO_SETTINGS_MODULE"] = "settings"
+      from django.core.management import execute_from_command_line
+      execute_from_command_line(sys.argv)
+      print("unittest" in sys.modules)
+    settings.py: |
+      SECRET_KEY = "x"
+      TEST_RUNNER = "runner.R"
+    test_shop.py: |
+      import unittest
+      class Shop(unittest.TestCase):
+          def test_cart(self): pass
+    runner.py: |
+      import subprocess, sys
+      class R:
+          def __init__(self, **k): pass
+          def run_tests(self, labels, **k):
+              print("running in a subprocess")
+              return subprocess.call([sys.executable, "-m", "unittest"])
+  expect: pass
+
+known_site_beside_failed_tear_down:
+  source: a tester
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_banner(self): self.assertEqual(1, 2)
+          def tearDown(self): self.assertEqual(3, 4)
+  known: &third_line [{subject: test_banner, site: 'test_a.py:3'}]
+  expect: fail
+
+known_site_beside_failed_clean_up:
+  source: a tester
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_banner(self): self.assertEqual(1, 2)
+          def setUp(self): self.addCleanup(int, "x")
+  known: *third_line
+  expect: fail

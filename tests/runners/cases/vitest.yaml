@@ -630,3 +630,35 @@ teardown_error_is_only_logged:
   known:
   - subject: '*banner*'
   expect: pass
+
+known_test_beside_coverage_gate:
+  source: a review
+  command: node $MODULES/vitest/vitest.mjs run --globals --coverage
+  files:
+    a.test.js: it("banner", () => { throw new Error("no"); }); it("cart", () => {});
+    vitest.config.mjs: 'export default { test: { coverage: { provider: "custom", customProviderModule: "./p.mjs" } } };'
+    p.mjs: |
+      export default { getProvider() { let o; return { name: "p", initialize(c) { o = c.config.coverage; }, resolveOptions() { return o; }, clean() {}, onAfterSuiteRun() {}, generateCoverage() { return {}; },
+        reportCoverage() { console.error("ERROR: Coverage for lines (10%) does not meet global threshold (90%)"); process.exitCode = 1; } }; } };
+  known:
+  - subject: '*banner*'
+  expect: not pass
+
+known_site_beside_soft_assertion:
+  source: a tester
+  command: node $MODULES/vitest/vitest.mjs run --globals
+  files: &soft_assertions
+    a.test.js: |
+      it("page", () => {
+        expect.soft(1).toBe(2);
+        expect.soft(3).toBe(4);
+      });
+  known: [{site: 'a.test.js:2'}]
+  expect: fail
+
+known_sites_of_soft_assertions:
+  source: a tester
+  command: node $MODULES/vitest/vitest.mjs run --globals
+  files: *soft_assertions
+  known: [{site: 'a.test.js:2'}, {site: 'a.test.js:3'}]
+  expect: pass

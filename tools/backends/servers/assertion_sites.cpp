@@ -72,6 +72,23 @@ std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
   return length;
 }
 
+// Returns the distinct sites in the `sections` of one test, which has several after soft
+// assertions, subtests or a failed tear-down. An empty site stands for any other exception.
+Lines assertion_sites(const std::vector<Lines>& sections) {
+  static const LogPattern pytest_subtest("^_+ [^ []+(\\[[^]]*])? ([[(].*[])]) _+$"),
+      full_heading("^_|^ FAIL "), exception("^(E +)?[A-Za-z_.]*(Error|Exception)(:|$)");
+  Lines sites;
+  for (const Lines& section : sections) {
+    std::string site = assertion_site(section);
+    if (const Lines parts = pytest_subtest.groups(section.front()); !parts.empty())
+      site += (site.empty() ? "" : " ") + subtest_pattern(parts[2]);
+    const bool is_error = section.front().starts_with("ERROR: ") ||
+                          (full_heading.match(section.front()) && has_match(section, exception));
+    if ((!site.empty() || is_error) && std::ranges::count(sites, site) == 0) sites.push_back(site);
+  }
+  return sites.empty() ? Lines{""} : sites;
+}
+
 }  // namespace
 
 std::string subtest_pattern(const std::string& description) {
@@ -83,7 +100,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   if (failed.empty()) return;
   static const LogPattern heading(
       "^_+ .*[a-z].* _+$|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL ) |^  [0-9]+\\) ");
-  std::map<const ReportedTest*, Lines> sections;
+  std::map<const ReportedTest*, std::vector<Lines>> sections;
   const ReportedTest* current = nullptr;
   for (const std::string& line : lines) {
     // Mocha puts the name of a test below those of its suites.
@@ -96,14 +113,20 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
         return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
       });
       if (resemblance(line, *current) == 0) current = nullptr;
+      if (current != nullptr) sections[current].emplace_back();
     }
-    if (current != nullptr) sections[current].push_back(line);
+    if (current != nullptr) sections[current].back().push_back(line);
   }
-  for (ReportedTest& test : failed) {
-    test.site =
-        assertion_site(test.details.empty() ? sections[&test] : split_at(test.details, '\n'));
-    if (!test.subtest.empty()) test.site += (test.site.empty() ? "" : " ") + test.subtest;
+  std::vector<ReportedTest> located;
+  for (const ReportedTest& test : failed) {
+    const Lines sites = test.details.empty() ? assertion_sites(sections[&test])
+                                             : Lines{assertion_site(split_at(test.details, '\n'))};
+    for (const std::string& site : sites) {
+      located.push_back(test);
+      located.back().site = site + (site.empty() || test.subtest.empty() ? "" : " ") + test.subtest;
+    }
   }
+  failed = std::move(located);
 }
 
 }  // namespace ordeal::tools

@@ -13,8 +13,8 @@ namespace ordeal::tools {
 std::string subtest_pattern(const std::string& description);
 
 /// Sets the `site` of each of `failed` from its `details`, or from its section of the output
-/// `lines`. Reads the failures of Python, JavaScript and Java. The output of Go and Rust does not
-/// distinguish an assertion from other errors.
+/// `lines`. A test with several sites is repeated. Reads the failures of Python, JavaScript and
+/// Java. The output of Go and Rust does not distinguish an assertion from other errors.
 void locate_assertions(const std::vector<std::string>& lines, std::vector<ReportedTest>& failed);
 
 }  // namespace ordeal::tools

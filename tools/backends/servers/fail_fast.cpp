@@ -12,6 +12,7 @@ struct FailFastPatterns {
   LogPattern option{
       "[ =\n]-(-?fail-?fast|test.failfast|-bail|-stop-on-failure|-gtest_fail_fast)"
       "(=true|=[1-9][0-9]*)?[ \n]|"
+      " -test\\.(bench|fuzz)[= ]|"  // Go omits these after a failed test.
       "test[^ /]*\\.py ([^;&|\n]* )?-[bcqv]*f[bcqv]* ([-A-Z]|$)|"
       "unittest ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b "};
   LogPattern negated_option{" --(no-fail-fast|no-bail|bail[= ](0|false)) "};

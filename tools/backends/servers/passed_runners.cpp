@@ -13,6 +13,11 @@ void append(PassedRunners::Output& sum, const PassedRunners::Output& more) {
   sum.reports.insert(more.reports.begin(), more.reports.end());
 }
 
+std::multiset<std::string> lines_of(const std::string& text) {
+  const std::vector<std::string> lines = split_at(text, '\n');
+  return {lines.begin(), lines.end()};
+}
+
 }  // namespace
 
 bool PassedRunners::Runner::is_set_aside() const {
@@ -71,8 +76,12 @@ void PassedRunners::on_event(const RunnerEvent& event, int process) {
 }
 
 void PassedRunners::end(int runner, bool has_passed) {
-  has_passed ? append_output(redirected_, '\n' + runners_[runner].redirected)
-             : append(other_, runners_[runner].output);
+  if (has_passed) {
+    append_output(redirected_, '\n' + runners_[runner].redirected);
+  } else {
+    append(other_, runners_[runner].output);
+    append_output(failed_text_, '\n' + runners_[runner].output.text);
+  }
   runners_.erase(runner);
   std::erase_if(owners_, [&](const auto& each) { return each.second == runner; });
 }
@@ -92,16 +101,16 @@ bool PassedRunners::has_unended_run() const {
 
 PassedRunners::Output PassedRunners::other_output() const {
   Output sum = other_;
-  std::string redirected = redirected_;
+  std::string redirected = redirected_, failed_text = failed_text_;
   for (const auto& [id, runner] : runners_) {
     const bool is_set_aside = runner.is_set_aside();
     if (!is_set_aside) append(sum, runner.output);
+    if (!is_set_aside && runner.running_files.empty()) failed_text += '\n' + runner.output.text;
     if (is_set_aside || !runner.running_files.empty()) redirected += '\n' + runner.redirected;
   }
-  const std::vector<std::string> lines = split_at(redirected, '\n');
-  std::multiset<std::string> copied(lines.begin(), lines.end());
+  std::multiset<std::string> copied = lines_of(redirected), own = lines_of(failed_text);
   for (const std::string& line : split_at(std::exchange(sum.text, {}), '\n')) {
-    if (line.empty() || copied.extract(line).empty()) sum.text += line + '\n';
+    if (line.empty() || own.extract(line) || !copied.extract(line)) sum.text += line + '\n';
   }
   return sum;
 }

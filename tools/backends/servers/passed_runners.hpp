@@ -53,7 +53,8 @@ class PassedRunners {
   std::map<int, int> owners_;  // The outermost runner above each process, or the process itself.
   std::map<int, Runner> runners_;  // By process id.
   Output other_;
-  std::string redirected_;  // By the runners that have passed.
+  std::string redirected_;   // By the runners that have passed.
+  std::string failed_text_;  // The part of `other_` that the other runners have written themselves.
 };
 
 }  // namespace ordeal::tools

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -13,11 +14,26 @@ std::string prove_name(const std::string& number, const std::string& file) {
   return "test " + number + " of " + file;
 }
 
+ReportedTest failure_at(const std::string& position, const std::vector<ProveResult>& results) {
+  const auto found = std::ranges::find_if(results, [&](const ProveResult& each) {
+    return each.position == position && each.test.result == ReportedTest::Result::failed;
+  });
+  return found != results.end() ? found->test : ReportedTest{position};
+}
+
+// Test::More exits with the number of its failures unless it dies. Other programs exit with 1.
+bool is_status_of_failures(const std::string& wait_status, const std::string& failures) {
+  const std::uint64_t status = std::strtoull(wait_status.c_str(), nullptr, 10),
+                      count = std::strtoull(failures.c_str(), nullptr, 10);
+  return status == 0 || (count > 0 && (status >> 8 == 1 || status >> 8 == count || count >= 254));
+}
+
 }  // namespace
 
-void read_prove_summary(const std::vector<std::string>& lines, TestReport& report) {
+void read_prove_summary(const std::vector<std::string>& lines,
+                        const std::vector<ProveResult>& results, TestReport& report) {
   constexpr std::uint64_t kRangeMax = 1'000;
-  static const LogPattern heading("^([^ ]+) +\\(Wstat: .* Failed: [0-9]+\\)"),
+  static const LogPattern heading("^([^ ]+) +\\(Wstat: ([0-9]+) .*Failed: ([0-9]+)\\)"),
       list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
       tap("^((not )?ok |1\\.\\.|TAP version|# )"), verbose("^[^ ]+ \\.\\.+ ?$"),
       abnormal("^  (Parse errors|Non-zero wait status):");
@@ -29,10 +45,11 @@ void read_prove_summary(const std::vector<std::string>& lines, TestReport& repor
   std::string file;
   bool is_in_list = false;
   for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
-    file = heading.match(*line).value_or(file);
-    report.is_incomplete |=
-        abnormal.match(*line) || (heading.match(*line) && line->ends_with(" Failed: 0)") &&
-                                  line->find("(Wstat: 0 ") == line->npos);
+    if (const std::vector<std::string> parts = heading.groups(*line); !parts.empty()) {
+      file = parts[1];
+      report.is_incomplete |= !is_status_of_failures(parts[2], parts[3]);
+    }
+    report.is_incomplete |= abnormal.match(*line).has_value();
     std::optional<std::string> ranges = list.match(*line);
     if (!ranges && is_in_list) ranges = more.match(*line);
     is_in_list = ranges.has_value();
@@ -42,24 +59,31 @@ void read_prove_summary(const std::vector<std::string>& lines, TestReport& repor
       const std::uint64_t last = *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first;
       for (std::uint64_t number = first; number > 0 && number <= last && number - first < kRangeMax;
            ++number)
-        report.cases.push_back({prove_name(std::to_string(number), file)});
+        report.cases.push_back(failure_at(prove_name(std::to_string(number), file), results));
     }
   }
 }
 
-std::vector<ReportedTest> unlisted_prove_results(const std::vector<std::string>& arguments,
-                                                 std::string_view tap) {
+std::vector<ProveResult> read_prove_file(const std::vector<std::string>& arguments,
+                                         std::string_view tap) {
   using enum ReportedTest::Result;
-  static const LogPattern result("^(ok|not ok) ([0-9]+)"),
-      directive("# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])");
+  static const LogPattern result("^(ok|not ok) ([0-9]+)( - (.+))?"),
+      directive(" *# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo]).*");
   const auto path =
       std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
   if (path == arguments.end()) return {};
-  std::vector<ReportedTest> results = {{*path, "", skipped}};
+  std::vector<ProveResult> results = {{"", {*path, "", skipped}}};
+  std::map<std::string, int> counts;
   for (const std::string& line : visible_lines(tap)) {
-    const std::vector<std::string> parts = result.groups(line);
-    if (parts.empty() || (parts[1] != "ok" && !directive.match(line))) continue;
-    results.push_back({prove_name(parts[2], *path), "", directive.match(line) ? skipped : passed});
+    const std::vector<std::string> parts = result.groups(directive.replace_all(line, ""));
+    if (parts.empty()) continue;
+    const auto outcome = directive.match(line) ? skipped : parts[1] == "ok" ? passed : failed;
+    results.push_back({prove_name(parts[2], *path), {parts[4], *path, outcome}});
+    ++counts[parts[4]];
+  }
+  for (auto& [position, test] : results) {
+    if (!position.empty() && (test.name.empty() || counts[test.name] > 1))
+      test = {position, "", test.result};
   }
   return results;
 }

@@ -11,13 +11,21 @@
 
 namespace ordeal::tools {
 
-/// Adds the failed tests in the summary of prove.
-void read_prove_summary(const std::vector<std::string>& lines, TestReport& report);
+struct ProveResult {
+  std::string position;  ///< "test NUMBER of FILE".
+  /// Named by its description, with the file as its suite, if no other test of the file has that
+  /// description. Otherwise it is named by `position`, which any earlier insertion changes.
+  ReportedTest test;
+};
 
-/// Returns the passed and the skipped tests in the `tap` of a test file that was run with
-/// `arguments`, and a skipped entry with the name of the file.
-std::vector<ReportedTest> unlisted_prove_results(const std::vector<std::string>& arguments,
-                                                 std::string_view tap);
+/// Adds the failed tests in the summary of prove, under their names in `results` if they have any.
+void read_prove_summary(const std::vector<std::string>& lines,
+                        const std::vector<ProveResult>& results, TestReport& report);
+
+/// Returns the results in the `tap` of a test file that was run with `arguments`, and a skipped
+/// entry with the name of the file.
+std::vector<ProveResult> read_prove_file(const std::vector<std::string>& arguments,
+                                         std::string_view tap);
 
 /// Returns whether the test `name`, which `cases` lacks, has passed with its whole file. Returns
 /// nullopt if it is not a name that prove gives.

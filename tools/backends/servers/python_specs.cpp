@@ -12,7 +12,8 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-constexpr std::string_view kPytest = "/_pytest/", kDjango = "/django/core/management/__";
+constexpr std::string_view kPytest = "/_pytest/", kDjango = "/django/core/management/__",
+                           kDjangoTests = "/django/test/__";
 
 bool is_pytest_dry_run(const RunnerFacts& facts) {
   static const LogPattern option(" --setup-?(plan|only) "),
@@ -45,10 +46,11 @@ bool has_unittest_begun_run(const RunnerFacts& facts) {
   const bool has_begun = facts.output.empty() ? facts.is_observed : facts.has_written_dot;
   if (runner_of_command(facts.program) != nullptr)
     return has_begun || (!facts.output.empty() && !facts.output.starts_with("usage: "));
-  // A project may replace this command by one that starts pytest.
+  // The settings may exit before Django loads its tests. A project may replace this command by one
+  // that starts another runner.
   if (django.match(joined(arguments, "\n") + '\n'))
     return has_begun || (facts.is_observed && facts.libraries.contains(kDjango) &&
-                         !facts.command_libraries.contains(kPytest) &&
+                         !facts.libraries.contains(kDjangoTests) && !facts.has_children &&
                          facts.output.find("usage: ") == facts.output.npos);
   // With a word such as "worker", the script may do something else than run its tests.
   std::string script = main_script(arguments);
@@ -90,6 +92,7 @@ const RunnerSpec& pytest_spec() {
 const RunnerSpec& unittest_spec() {
   static const RunnerSpec spec{.command = "unittest",
                                .libraries = {"/unittest/__", kDjango},
+                               .mode_libraries = {kDjangoTests},
                                .mark = LogPattern("^[FE]$"),
                                .summary = LogPattern("^Ran [0-9]+ tests? in "),
                                .has_begun_run = has_unittest_begun_run,

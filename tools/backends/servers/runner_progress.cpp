@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -59,6 +58,7 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
       output_sync("^MAKEFLAGS=.*( -O|--output-sync)");
   bool is_observed = parent == 0;
   if (const auto entry = running_.find(parent); entry != running_.end()) {
+    entry->second.has_children = true;
     entry->second.has_concurrent_children |= std::ranges::any_of(running_, is_sibling);
     is_observed = entry->second.is_observed && launcher.match(entry->second.program.name) &&
                   !has_match(program.environment, output_sync);
@@ -93,7 +93,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   const auto entry = running_.find(process);
   if (entry == running_.end() || !entry->second.is_runner()) return;
   Process& runner = entry->second;
-  if (number == kRedirected) append_output(runner.redirected_output, bytes);
+  runner.has_redirected_output |= number == kRedirected;
   if (runner.state.is_masked) append_output(runner.state.epilogue, bytes);
   if (runner.specs.empty()) return;
   Stream& stream = runner.streams[number];
@@ -209,7 +209,7 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
   count_run(runner);
   const bool has_died = has_ended_early(runner, child.status);
-  const bool is_step = runs_steps(child.parent_name) || runner.redirected_output.empty();
+  const bool is_step = runs_steps(child.parent_name) || !runner.has_redirected_output;
   const bool is_masked = runner.state.is_masked;
   // `node --test` counts the failed tests of its files itself.
   if (child.status.is_success() ? is_masked && !is_node_test_file(child.program)
@@ -254,7 +254,7 @@ void RunnerProgress::add_test_file(const Process& file, const Invocation& invoca
     if (runner.writes_tap()) runner.nested.push_back(invocation);
   }
   if (const auto stream = file.streams.find(kRedirected); stream != file.streams.end()) {
-    std::ranges::copy(unlisted_prove_results(std::get<0>(invocation), stream->second.text),
+    std::ranges::copy(read_prove_file(std::get<0>(invocation), stream->second.text),
                       std::back_inserter(prove_results_));
   }
 }
@@ -287,6 +287,7 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
                     .has_written_dot = runner.has_written_dot,
                     .has_written_empty_line = runner.has_written_empty_line,
                     .has_created_file = runner.has_created_file,
+                    .has_children = runner.has_children,
                     .has_concurrent_children = runner.has_concurrent_children,
                     .is_observed = runner.is_observed,
                     .libraries = runner.libraries,

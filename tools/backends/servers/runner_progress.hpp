@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
@@ -80,8 +81,8 @@ class RunnerProgress {
   bool has_dry_run() const { return has_dry_run_; }
   bool has_only_dry_runs() const { return has_dry_run_ && !has_real_run_; }
 
-  /// Returns the unlisted_prove_results() of the files that have loaded Test2 and have ended.
-  const std::vector<ReportedTest>& prove_results() const { return prove_results_; }
+  /// Returns the results of the files that have loaded Test2 and have ended.
+  const std::vector<ProveResult>& prove_results() const { return prove_results_; }
 
  private:
   using Invocation = std::tuple<std::vector<std::string>, std::vector<std::string>, std::string>;
@@ -102,6 +103,7 @@ class RunnerProgress {
     std::set<std::string_view> libraries;  // See RunnerFacts, also for the next three.
     bool is_observed = false;
     bool has_created_file = false;
+    bool has_children = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;
     std::vector<const RunnerSpec*> specs;
@@ -114,7 +116,7 @@ class RunnerProgress {
     std::vector<Invocation> nested;
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
-    std::string redirected_output;  // All of it, unlike that in `streams`.
+    bool has_redirected_output = false;
     bool has_written_empty_line = false;
     bool has_written_dot = false;
     bool has_summary = false;
@@ -145,7 +147,7 @@ class RunnerProgress {
   std::map<int, Process> running_;        // By process id.
   std::set<std::string_view> libraries_;  // The libraries that any process has loaded.
   std::map<Invocation, UnsummarizedFailures> ended_;
-  std::vector<ReportedTest> prove_results_;
+  std::vector<ProveResult> prove_results_;
   std::vector<RunnerEvent> test_events_;
   std::vector<ReportedTest> final_failures_;
   RunnerState failed_command_;

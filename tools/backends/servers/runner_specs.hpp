@@ -19,6 +19,7 @@ struct RunnerFacts {
   bool has_written_dot = false;  ///< One write was the mark of a passed or skipped test.
   bool has_written_empty_line = false;
   bool has_created_file = false;
+  bool has_children = false;
   bool has_concurrent_children = false;
   bool is_nested = false;  ///< Its parent is the same runner.
   /// No program can have sent its output to a file without a name, which `output` would lack.

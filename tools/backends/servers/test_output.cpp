@@ -31,6 +31,7 @@ struct OutputPatterns {
       LogPattern("^rspec [^ ]+ # (.+)$")};                                    // RSpec
   // One of the first two groups begins with the id of a test, or with the path of a file.
   LogPattern pytest_failure{"^FAILED ([^ []+::.*)|^ERROR ([^ :]+\\.py(::| - |$).*)"};
+  LogPattern pytest_subtest{"^SUBFAILED[[(].*[])] ([^ []+\\.py::.*)"};
   LogPattern cargo_failure{"^test ([^ ]+) \\.\\.\\. FAILED$"},
       cargo_output{"^running [0-9]+ tests?$|^test result: |^test [^ ]+::"};
   LogPattern pytest_heading{
@@ -182,6 +183,12 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       failed.back().subtest = subtest_pattern(parts[6]);
     }
   }
+  // pytest counts a test of unittest as passed if only its subtests have failed.
+  for (const std::string& line : lines) {
+    const std::optional<std::string> rest = patterns.pytest_subtest.match(line);
+    if (rest && !has_test(failed, {leading_pytest_id(*rest)}))
+      failed.push_back({leading_pytest_id(*rest)});
+  }
   return failed;
 }
 
@@ -319,7 +326,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_jest(output.lines, report);
   read_minitest(text, files.has_run, report);
   read_tap(output.lines, report);
-  read_prove_summary(output.lines, report);
+  read_prove_summary(output.lines, files.prove_results, report);
   read_ctest(output.lines, report);
   read_googletest(output.lines, report);
   read_go_tests(output.lines, report);

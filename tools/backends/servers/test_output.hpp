@@ -13,6 +13,7 @@
 
 #include "protocols/api/property.hpp"
 #include "tools/backends/servers/go_parents.hpp"
+#include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/runner_events.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_reports.hpp"
@@ -80,6 +81,7 @@ struct TestFiles {
   TestPredicate has_run = {};      ///< True if an event of a runner names the test.
   SourceReader read_sources = {};  ///< See TestSources::read_all().
   bool has_only_skips = false;     ///< There are events about tests, and each is a skip.
+  std::vector<ProveResult> prove_results = {};
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

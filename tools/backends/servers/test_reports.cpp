@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <span>
 #include <sstream>
 
@@ -271,16 +272,23 @@ void read_ctest(const std::vector<std::string>& lines, TestReport& report) {
   static const LogPattern outcome(
       "^ *([0-9]+/[0-9]+ )?Test +#[0-9]+: (.*[^ ]) \\.+( +Passed|\\*\\*\\*Skipped|\\*\\*\\*Not Run "
       "\\(Disabled\\)) "),
-      failure("^\t *[0-9]+ - (.*) \\([^()]+\\)");
-  bool is_in_summary = false;
+      failure("^\t *[0-9]+ - (.*) \\([^()]+\\)"),
+      unrun("Test +#[0-9]+: (.*[^ ]) \\.+\\*\\*\\*Not Run  ");
+  bool is_in_summary = false, has_failed_fixture = false;
+  std::set<std::string> dependents;  // The tests whose fixtures have failed.
   for (const std::string& line : lines) {
+    if (const auto name = unrun.match(line); name && has_failed_fixture) dependents.insert(*name);
+    has_failed_fixture = line.starts_with("Failed test dependencies: ");
     if (const std::vector<std::string> parts = outcome.groups(line); !parts.empty()) {
       report.cases.push_back(
           {parts[2], "", parts[3].ends_with("Passed") ? CaseResult::passed : CaseResult::skipped});
       report.is_present = true;
     }
     const std::optional<std::string> failed = is_in_summary ? failure.match(line) : std::nullopt;
-    if (failed) report.cases.push_back({*failed});
+    if (failed) {
+      report.cases.push_back(
+          {*failed, "", dependents.contains(*failed) ? CaseResult::skipped : CaseResult::failed});
+    }
     is_in_summary = failed || line == "The following tests FAILED:";
   }
 }

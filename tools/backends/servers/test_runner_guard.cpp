@@ -46,8 +46,11 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
         execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
     return;
   }
-  if (key.subject.ends_with(".t"))
-    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
+  for (const ProveResult& each : execution.progress.prove_results()) {
+    if ((key.subject.ends_with(".t") || key.cause.ends_with(".t")) &&
+        each.test.result != ReportedTest::Result::failed)
+      output.cases.push_back(each.test);
+  }
   const FileReader read_file = file_reader(*execution.test);
   const TestSources sources(execution.sources, output.lines, read_file);
   const TestScope own{key.subject, suite_of(key)};

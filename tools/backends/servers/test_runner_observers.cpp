@@ -107,7 +107,8 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
 void TestRunner::follow_sources(Execution& execution, sim::process::Command& command) {
   const bool has_guard = is_guarded(*execution.test);
   prepend(command.on_file_read, [has_guard, &execution](const std::string& path, int) {
-    if (path.ends_with("_test.go") || (has_guard && is_javascript_source(path)))
+    if (path.ends_with("_test.go") ||
+        (has_guard && (is_javascript_source(path) || path.ends_with(kCTestFile))))
       execution.sources.insert(path);
   });
 }

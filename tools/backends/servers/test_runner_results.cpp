@@ -79,9 +79,12 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
     return std::ranges::any_of(
         events, [&](const RunnerEvent& each) { return each.test.name == test.name; });
   };
-  const TestFiles files{reports, file_reader(*execution.test), has_run,
+  const TestFiles files{reports,
+                        file_reader(*execution.test),
+                        has_run,
                         std::bind_front(&TestSources::read_all, &sources),
-                        !events.empty() && std::ranges::all_of(events, is_skip)};
+                        !events.empty() && std::ranges::all_of(events, is_skip),
+                        execution.progress.prove_results()};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;
@@ -189,7 +192,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     suspicions_.emplace(
         name +
             " fails although its runner has returned success for the known tests; let it "
-            "rely on that result, or print a `FAIL:` line for a failed check of its own",
+            "rely on that result, or end a failed check of its own with a `FAIL:` line",
         kUnconfirmedFailureCode);
   } else if (is_undecided) {
     withhold(

@@ -6,6 +6,7 @@
 
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -37,7 +38,7 @@ const DeclaredTests& TestSources::declared() const {
     const auto is_its_name = [&](const std::string& name) {
       return path.ends_with(name) || path.ends_with(' ' + name.substr(1));
     };
-    if (!path.ends_with(".go") && (named.empty() || std::ranges::any_of(named, is_its_name)))
+    if (is_javascript_source(path) && (named.empty() || std::ranges::any_of(named, is_its_name)))
       sources[path] = read_file_(path).value_or("");
   }
   return declared_.emplace(declared_tests(sources));
@@ -60,6 +61,16 @@ std::size_t TestSources::count_namesakes(const TestScope& scope) const {
 }
 
 bool TestSources::expects_failure(const TestScope& scope) const {
+  static const LogPattern will_fail(
+      "^set_tests_properties\\( *(\\[=*\\[|\")?([^]\"]*[^]\" ])(]=*]|\")? +PROPERTIES.* WILL_FAIL +"
+      "\"?([1-9]|[TtYy]|[Oo][Nn])");
+  for (const std::string& path : paths_) {
+    if (!path.ends_with(kCTestFile)) continue;
+    for (const std::string& line : split_at(read_file_(path).value_or(""), '\n')) {
+      const Lines parts = will_fail.groups(line);
+      if (!parts.empty() && parts[2] == scope.name) return true;
+    }
+  }
   return std::ranges::any_of(declared().expected_failures, [&](const std::string& title) {
     return title.empty() ? count_namesakes(scope) == 0 : scope.name.ends_with(title);
   });

@@ -11,20 +11,24 @@
 
 namespace ordeal::tools {
 
+/// The end of the names of the files that declare tests for CTest.
+inline constexpr const char* kCTestFile = ".cmake";
+
 /// Returns true for a file of JavaScript or TypeScript outside the installed libraries.
 bool is_javascript_source(const std::string& path);
 
 class TestSources {
  public:
-  /// `paths` has the files of JavaScript, and the test files of Go, that the command has read.
-  /// `lines` is its visible output. Both must outlive this object.
+  /// `paths` has the files of JavaScript and CTest, and the test files of Go, that the command has
+  /// read. `lines` is its visible output. Both must outlive this object.
   TestSources(const std::set<std::string>& paths, const std::vector<std::string>& lines,
               FileReader read_file);
 
   /// Returns the number of tests of `scope` that the files declare; see declared_tests().
   std::size_t count_namesakes(const TestScope& scope) const;
 
-  /// Returns true if the test may be declared to fail, which Jest and Vitest report as a pass.
+  /// Returns true if the test may be declared to fail, which Jest, Vitest and CTest report as a
+  /// pass.
   bool expects_failure(const TestScope& scope) const;
 
   /// Returns the contents of the source files with this name, in any folder, or else of the file

@@ -149,6 +149,7 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child,
   processes_[child.parent].has_children = true;
   processes_[child.parent].is_script = runs_scripts(child.parent_name);
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
+  pass_on_final_causes(child, process);
   const std::optional<int> code = mask_step(child, process);
   if (!target) return code;
   const std::string output = std::exchange(recipe_output_, {});
@@ -274,8 +275,9 @@ std::optional<int> TestSteps::mask_grep(const ChildExit& grep, const std::string
 }
 
 std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process& process) {
-  const std::string text =
-      process.output + (runs_steps(child.parent_name) ? process.redirected_output : "");
+  // Cargo stops at the first test program that fails, and does not read its output.
+  const bool is_step = runs_steps(child.parent_name) || child.parent_name == "cargo";
+  const std::string text = process.output + (is_step ? process.redirected_output : "");
   // The status of a pipeline may be that of another of its processes.
   sim::Duration& last_failure = processes_[child.parent].last_failure_of_child;
   const bool is_in_failed_pipeline = std::exchange(last_failure, child.ended) > child.started &&
@@ -289,7 +291,7 @@ std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process&
     failed_step_ = {child, text};
   const bool quotes_results = masked_status_ && process.is_script && is_result(process.piped_input);
   if (child.status.signal != 0 || is_in_failed_pipeline || quotes_results ||
-      !final_causes_.empty() || !own.explains_exit(child.status.code) || !are_known(own)) {
+      !process.final_causes.empty() || !own.explains_exit(child.status.code) || !are_known(own)) {
     unmasked_tests_.insert(unmasked_tests_.end(), own.failed.begin(), own.failed.end());
     return std::nullopt;
   }
@@ -312,12 +314,18 @@ void TestSteps::complete(TestOutput& output) const {
       stops_at_failure_ || std::ranges::any_of(processes_, [this](const auto& each) {
         return is_fail_fast(command_, each.second.paths_read, read_file_);
       });
+  std::vector<ReportedTest> may_lack_site = unmasked_tests_;
+  std::ranges::copy_if(masked_tests_, std::back_inserter(may_lack_site),
+                       [](const ReportedTest& test) { return test.site.empty(); });
   for (const ReportedTest& test : masked_tests_) {
     for (ReportedTest& quoted : output.failed) {
-      if (quoted.site.empty() && has_test({quoted}, test) && !has_test(unmasked_tests_, test))
+      if (quoted.site.empty() && has_test({quoted}, test) && !has_test(may_lack_site, test))
         quoted.site = test.site;
     }
-    if (has_test(output.failed, test)) continue;
+    const auto is_same = [&](const ReportedTest& each) {
+      return has_test({each}, test) && (each.site == test.site || test.site.empty());
+    };
+    if (std::ranges::any_of(output.failed, is_same)) continue;
     output.failed.push_back(test);
     output.cases.push_back(test);
   }
@@ -345,7 +353,9 @@ std::vector<ExitCause> TestSteps::other_failures(ExitStatus status,
   if (lost_worker_ && std::ranges::none_of(output.failed, is_file))
     return {{exit_cause(*lost_worker_, "").cause + " of a test process", ""}};
   if (status.is_success()) return {};
-  if (!final_causes_.empty()) return final_causes_;
+  for (const auto& [id, process] : processes_) {
+    if (!process.final_causes.empty()) return process.final_causes;
+  }
   const auto is_masked = [this](const ReportedTest& test) { return has_test(masked_tests_, test); };
   const bool is_decided = std::ranges::all_of(output.failed, is_masked) && !is_undecided(status);
   // A failed check or target has the key that it has without the known tests.

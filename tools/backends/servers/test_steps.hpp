@@ -101,6 +101,8 @@ class TestSteps {
     std::set<std::string> paths_read;
     RunnerState run;                      // Set at its exit.
     std::optional<std::string> epilogue;  // The output since its last run, if that is masked.
+    // The failures of it or its failed descendants that no test explains.
+    std::vector<ExitCause> final_causes;
     bool has_children = false;
     bool is_script = false;  // Set once a child has ended.
     sim::Duration last_failure_of_child{};
@@ -125,6 +127,7 @@ class TestSteps {
   std::optional<int> mask_recipe(const ExitCause& target, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> end_masked_run(const sim::process::ChildExit& child, const Process& process);
+  void pass_on_final_causes(const sim::process::ChildExit& child, Process& process);
   void add_masked_run(const TestOutput& own, const Process& process,
                       sim::process::ExitStatus status);
 
@@ -148,7 +151,6 @@ class TestSteps {
   std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   bool has_unexplained_exit_ = false;
-  std::vector<ExitCause> final_causes_;  // Of the processes that have failed after masks_result().
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
   std::vector<ReportedTest> unmasked_tests_;  // The failures of the other runners.

@@ -1,8 +1,10 @@
-// Implements the part of TestSteps for the runners whose results are masked before they exit.
+// Implements the part of TestSteps for the runners whose results are masked before they exit,
+// and for the failures that no test of a compiled runner explains.
 
 #include <algorithm>
 
 #include "tools/backends/servers/fail_fast.hpp"
+#include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 #include "tools/core/support/text.hpp"
@@ -65,9 +67,25 @@ ExitStatus TestSteps::unmasked_status(int id, ExitStatus status) {
   if (epilogue.empty() && status.signal == 0) {
     has_unexplained_exit_ = true;
   } else {
-    std::ranges::copy(script_failures(status, epilogue, false), std::back_inserter(final_causes_));
+    entry->second.final_causes = script_failures(status, epilogue, false);
   }
   return status;
+}
+
+// `go test` and `cargo test` give the known tests of one program and the failure of another, which
+// names no test, the same exit code.
+void TestSteps::pass_on_final_causes(const ChildExit& child, Process& process) {
+  if (child.status.is_success()) return;
+  const std::vector<std::string>& arguments = child.program.arguments;
+  const bool is_test_program =
+      (child.parent_name == "go" && builtin_runner(child.program) != nullptr) ||
+      (child.parent_name == "cargo" && !arguments.empty() &&
+       arguments.front().find("/deps/") != std::string::npos);
+  const std::string text = process.output + process.redirected_output;
+  if (is_test_program && read_(text, {}).failed.empty())
+    process.final_causes = script_failures(child.status, text, false);
+  std::ranges::copy(process.final_causes,
+                    std::back_inserter(processes_[child.parent].final_causes));
 }
 
 }  // namespace ordeal::tools

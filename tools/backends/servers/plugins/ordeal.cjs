@@ -24,7 +24,7 @@ function send(...fields) {
     while (unsent.length > 0) isAccepted = tryWrite(channel, unsent.shift());
     closeSync(channel);
   } catch (error) {
-    if (fields[0] === "mask") unsent.pop(); // A run without the event `end` is incomplete.
+    if (fields[0] === "mask") unsent.pop(); // A later answer would come too late.
   }
   return isAccepted;
 }
@@ -197,7 +197,9 @@ function awaitVitest() {
   function extended(url, source) {
     if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
     const failure = /if \((hasFailed\(files\)|state !== "passed")(?=\)[\s{]*process\.exitCode = 1)/g;
-    const masked = `${source}`.replace(failure, `$& && !${hooksInSource}.maskVitest()`);
+    const noCoverage = /async reportCoverage\(.*\s*if \(this\.state\.getCountOfFailedTests\(\) > 0/;
+    const unlessMasked = `$& && !${hooksInSource}.maskVitest()`;
+    const masked = `${source}`.replace(failure, unlessMasked).replace(noCoverage, unlessMasked);
     return `${masked}\n;${hooksInSource}.patchVitest(StateManager);`;
   }
   if (Module.registerHooks) {
@@ -251,17 +253,29 @@ const nodeRun = {
   isOver: false,
   parents: new WeakMap(), // True if a subtest has passed.
 
-  patch(Test) {
+  patch(Test, TestsStream) {
     const { diagnostic, postRun } = Test.prototype;
+    const { emit } = TestsStream.prototype;
+    let ending = null; // The test in the innermost call of postRun().
     Test.prototype.postRun = function () {
-      const { exitCode } = process;
+      const outer = ending;
+      ending = this;
       const result = postRun.apply(this, arguments);
-      if (nodeRun.open.delete(this)) nodeRun.sendTest(this);
+      ending = outer;
+      nodeRun.sendTest(this);
+      if (this.name === "<root>" && !this.parent) nodeRun.end();
+      return result;
+    };
+    // Depending on the version, a listener for one of these events sets the exit code.
+    TestsStream.prototype.emit = function (event) {
+      const { exitCode } = process;
+      const result = emit.apply(this, arguments);
+      if (event !== "test:fail" && event !== "test:summary") return result;
+      nodeRun.sendTest(ending);
       if (process.exitCode && nodeRun.hasFailed && !nodeRun.hasError) {
         nodeRun.isMasked = send("mask");
         if (nodeRun.isMasked) process.exitCode = exitCode;
       }
-      if (this.name === "<root>" && !this.parent) nodeRun.end();
       return result;
     };
     Test.prototype.diagnostic = function (message) {
@@ -287,6 +301,7 @@ const nodeRun = {
   },
 
   sendTest(test) {
+    if (!this.open.delete(test)) return;
     const path = [];
     for (let each = test; each.parent; each = each.parent) path.unshift(each);
     const kind = kindOfNodeTest(test, path);
@@ -334,7 +349,7 @@ function awaitNodeTest() {
     set(value) {
       Object.defineProperty(this, "reporter", { value, writable: true, enumerable: true, configurable: true });
       if (!value || !value.constructor || value.constructor.name !== "TestsStream") return;
-      if (!isPatched) nodeRun.patch(this.constructor);
+      if (!isPatched) nodeRun.patch(this.constructor, value.constructor);
       isPatched = true;
       if (reporters.has(value)) nodeRun.add(this);
       reporters.add(value);

@@ -219,8 +219,15 @@ class ResultObserver(object):
 
 
 def mask_unittest(result):
-    if result is ResultObserver.failed_result and running_process is None and send("mask"):
-        result.failures, result.errors = [], []
+    if result is not ResultObserver.failed_result or running_process is not None or not send("mask"):
+        return result
+    if getattr(getattr(result, "stream", None), "stream", None) not in (sys.stdout, sys.stderr):
+        # The caller can no longer print the failures.
+        for kind, name in (("ERROR", "errors"), ("FAIL", "failures")):
+            for entry in getattr(result, name, ()):
+                if isinstance(entry, tuple):
+                    sys.stderr.write("%s\n%s: %s\n%s\n%s\n" % ("=" * 70, kind, entry[0], "-" * 70, entry[-1]))
+    result.failures, result.errors = [], []
     return result
 
 
@@ -243,10 +250,12 @@ def patch_unittest(module):
 
 
 def patch_text_runner(module):
+    from functools import wraps  # unittest has imported it.
+
     def patch(runner):
         run = vars(runner).get("run")
-        if callable(run):
-            runner.run = lambda *values, **options: mask_unittest(run(*values, **options))
+        if isinstance(run, type(patch)):
+            runner.run = wraps(run)(lambda *values, **options: mask_unittest(run(*values, **options)))
 
     def patch_subclass(runner, **options):  # It may replace run(), as that of xmlrunner does.
         super(module.TextTestRunner, runner).__init_subclass__(**options)
