@@ -109,9 +109,11 @@ PassedRunners::Output PassedRunners::other_output() const {
     if (is_set_aside || !runner.running_files.empty()) redirected += '\n' + runner.redirected;
   }
   std::multiset<std::string> copied = lines_of(redirected), own = lines_of(failed_text);
-  for (const std::string& line : split_at(std::exchange(sum.text, {}), '\n')) {
-    if (line.empty() || own.extract(line) || !copied.extract(line)) sum.text += line + '\n';
+  std::vector<std::string> kept;
+  for (std::string& line : split_at(sum.text, '\n')) {
+    if (line.empty() || own.extract(line) || !copied.extract(line)) kept.push_back(std::move(line));
   }
+  sum.text = joined(kept, "\n");
   return sum;
 }
 
