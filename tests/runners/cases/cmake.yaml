@@ -44,22 +44,29 @@ fixed_beside_will_fail:
       set_tests_properties([=[usage]=] PROPERTIES  WILL_FAIL "TRUE" _BACKTRACE_TRIPLES "")
   expect: fixed
 
-target_fixed_beside_known_one:
-  source: a tester
-  command: make -j2 check
-  files: &two_targets
-    Makefile: "check: banner total\nbanner:\n\tfalse\ntotal:\n\tsh total.sh\n"
+target_that_depends_on_known_one:
+  command: make check
+  files:
+    Makefile: "check: total\ntotal: banner\n\tfind . -name '*.gen' | xargs -r -n1 sh\nbanner:\n\tsh b.sh && cp total.sh t.gen\n"
     total.sh: exit 1
-  known: &banner_target [{cause: target banner}]
+    b.sh: exit 0
+  known:
+  - cause: target banner
   edit:
-    total.sh: exit 0
-  expect: fixed
-
-target_removed_beside_known_one:
-  source: as above
-  command: make -j2 check
-  files: *two_targets
-  known: *banner_target
-  edit:
-    Makefile: "check: banner\nbanner:\n\tfalse\n"
+    b.sh: exit 1
   expect: not fixed
+  source: a review
+
+will_fail_for_two_tests:
+  command: ctest
+  files:
+    CTestTestfile.cmake: |
+      add_test(total /bin/false)
+      set_tests_properties(total PROPERTIES WILL_FAIL "FALSE")
+  edit:
+    CTestTestfile.cmake: |
+      add_test(total /bin/false)
+      add_test(b /bin/false)
+      set_tests_properties(total b PROPERTIES WILL_FAIL "TRUE")
+  expect: not fixed
+  source: a review

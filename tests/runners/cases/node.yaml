@@ -945,3 +945,15 @@ exit_code_set_after_known_test_in_child:
   known:
   - subject: '*banner*'
   expect: not pass
+
+known_site_beside_failed_todo:
+  command: node a.test.js
+  files:
+    a.test.js: |
+      const { test } = require("node:test"); const assert=require("assert");
+      test("banner", () => { assert.equal(1,2); });
+      test("banner wraps", {todo:true}, () => { assert.equal(1,3); });
+  known:
+  - site: a.test.js:2
+  expect: pass
+  source: a review

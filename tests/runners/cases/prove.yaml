@@ -316,3 +316,46 @@ repeated_description:
     t/a.t: use Test::More; ok 0, "status"; ok 1, "status"; done_testing;
   known: [{subject: test 1 of t/a.t}]
   expect: pass
+
+same_path_in_two_folders:
+  command:
+  - bash
+  - -c
+  - r=0; for d in x y; do (cd $d; prove t) || r=1; done; exit $r
+  files:
+    x/t/a.t: use Test::More; ok 0, "banner"; done_testing;
+    y/t/a.t: use Test::More; ok 0, "total"; done_testing;
+  known:
+  - subject: banner
+  expect: fail
+  source: a review
+
+value_in_description:
+  command: prove t
+  files:
+    t/a.t: use Test::More; my $n=1; is $n, 2, "got $n rows"; done_testing;
+  edit:
+    t/a.t: use Test::More; my $n=2; is $n, 2, "got $n rows"; done_testing;
+  expect: fixed
+  source: a review
+
+buffered_subtest:
+  command: prove t
+  files:
+    t/a.t: use Test2::Tools::Tiny; tests grp => sub { ok 0,"c"; }; done_testing;
+  known:
+  - subject: grp
+  expect: pass
+  source: a review
+
+dies_with_number_of_failures:
+  command: prove t
+  files:
+    t/a.t: use Test::More; ok 0,"a"; ok 0,"b"; done_testing; open my $f, "<", "nope" or die "audit $!";
+  known:
+  - subject: test 1 of t/a.t
+  - subject: test 2 of t/a.t
+  - subject: a
+  - subject: b
+  expect: fail
+  source: a review

@@ -1546,3 +1546,27 @@ quoted_failure_beside_real_one:
       import subprocess
       def test_report(): print("\n"+subprocess.run("/usr/bin/python3 -S -m unittest test_shop 2>&1",shell=True,capture_output=True,text=True).stdout)
   expect: not pass
+
+known_site_beside_output_of_namesake:
+  command: /usr/bin/python3 -m pytest -rA
+  files:
+    test_a.py: |
+      def test_banner(): assert 0
+    test_b.py: |
+      def test_banner(): print("ValueError: expected")
+  known:
+  - site: test_a.py:1
+  expect: pass
+  source: a review
+
+known_site_with_brackets_in_id:
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_a.py: |
+      import pytest
+      @pytest.mark.parametrize("x", ["l[0] (first)"])
+      def test_p(x): assert 0
+  known:
+  - site: test_a.py:3
+  expect: pass
+  source: a review

@@ -1384,3 +1384,17 @@ known_site_beside_failed_clean_up:
           def setUp(self): self.addCleanup(int, "x")
   known: *third_line
   expect: fail
+
+known_site_beside_printed_heading:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+        def test_page(self):
+          print("ERROR: request (test_page) refused", flush=True)
+          self.fail()
+  known:
+  - site: test_a.py:5
+  expect: pass
+  source: a review

@@ -22,12 +22,9 @@ bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) 
          });
 }
 
-// A command without tests does not show which of its checks have run. Make goes on after a known
-// target, and a run shows whether the guarded one has passed.
+// A command without tests does not show which of its checks have run.
 bool is_other_end_of_script(const RegressionGuard& guards, const FailureKey& key) {
   const FailureKey guarded = guards.breaks.literal_key();
-  if (key.cause.starts_with(kTargetPrefix) && guarded.cause.starts_with(kTargetPrefix))
-    return false;
   return !is_crash(key) && key.check == guarded.check && key.subject.empty() &&
          guarded.subject.empty() && !key.cause.empty() && !guards.breaks.matches(key);
 }

@@ -5,6 +5,7 @@
 #include <ranges>
 #include <span>
 #include <tuple>
+#include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -74,15 +75,17 @@ std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
 
 // Returns the distinct sites in the `sections` of one test, which has several after soft
 // assertions, subtests or a failed tear-down. An empty site stands for any other exception.
-Lines assertion_sites(const std::vector<Lines>& sections) {
+Lines assertion_sites(const std::string& name, const std::vector<Lines>& sections) {
   static const LogPattern pytest_subtest("^_+ [^ []+(\\[[^]]*])? ([[(].*[])]) _+$"),
-      full_heading("^_|^ FAIL "), exception("^(E +)?[A-Za-z_.]*(Error|Exception)(:|$)");
+      full_heading("^_|^ FAIL "), rule("^-----"),
+      exception("^E  |^[A-Za-z_.]*(Error|Exception)(:|$)");
   Lines sites;
   for (const Lines& section : sections) {
     std::string site = assertion_site(section);
-    if (const Lines parts = pytest_subtest.groups(section.front()); !parts.empty())
+    const Lines parts = pytest_subtest.groups(section.front());
+    if (!parts.empty() && !name.ends_with(parts[2]))
       site += (site.empty() ? "" : " ") + subtest_pattern(parts[2]);
-    const bool is_error = section.front().starts_with("ERROR: ") ||
+    const bool is_error = (section.front().starts_with("ERROR: ") && has_match(section, rule)) ||
                           (full_heading.match(section.front()) && has_match(section, exception));
     if ((!site.empty() || is_error) && std::ranges::count(sites, site) == 0) sites.push_back(site);
   }
@@ -100,9 +103,19 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   if (failed.empty()) return;
   static const LogPattern heading(
       "^_+ .*[a-z].* _+$|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL ) |^  [0-9]+\\) ");
+  // Only pytest, Jest, Vitest and unittest give one test a section for each of its failures.
+  static const LogPattern separate_heading("^_|^  ● |^ FAIL "),
+      pytest_part("^=+ .* =+$|^[0-9]+ (passed|failed|x[a-z]+).* in [0-9]");
   std::map<const ReportedTest*, std::vector<Lines>> sections;
   const ReportedTest* current = nullptr;
+  bool follows_rule = false, is_about_others = false;
   for (const std::string& line : lines) {
+    const bool is_separate =
+        std::exchange(follows_rule, line.starts_with("=====") && !pytest_part.match(line)) ||
+        separate_heading.match(line);
+    if (pytest_part.match(line))
+      is_about_others = line.find("PASSES =") != line.npos || line.find("XFAILURES =") != line.npos;
+    if (is_about_others) continue;
     // Mocha puts the name of a test below those of its suites.
     if (heading.match(line) ||
         (current == nullptr && line.starts_with("   ") && line.ends_with(':'))) {
@@ -113,13 +126,14 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
         return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
       });
       if (resemblance(line, *current) == 0) current = nullptr;
-      if (current != nullptr) sections[current].emplace_back();
+      if (current != nullptr && (is_separate || sections[current].empty()))
+        sections[current].emplace_back();
     }
     if (current != nullptr) sections[current].back().push_back(line);
   }
   std::vector<ReportedTest> located;
   for (const ReportedTest& test : failed) {
-    const Lines sites = test.details.empty() ? assertion_sites(sections[&test])
+    const Lines sites = test.details.empty() ? assertion_sites(test.name, sections[&test])
                                              : Lines{assertion_site(split_at(test.details, '\n'))};
     for (const std::string& site : sites) {
       located.push_back(test);

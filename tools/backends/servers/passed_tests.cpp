@@ -85,10 +85,12 @@ bool is_listed_as_passed(const TestOutput& output, const TestScope& scope,
   return has_passed_in_cases(results_in_text(lines), scope, declared).value_or(false);
 }
 
-// Node.js names a file only if it fails, and does not list the tests by their files.
+// Node.js names a file only if it fails, and does not list the tests by their files. Its newer
+// versions use a relative path.
 bool has_node_file_passed(const TestOutput& output, const std::string& name,
                           const TestCounter& declared) {
-  static const LogPattern file("^/(.*\\.[cm]?[jt]s)$");
+  static const LogPattern file("^/?(.*\\.[cm]?[jt]s)$"), summary("^(#|ℹ) pass ");
+  if (!name.starts_with('/') && !has_match(output.lines, summary)) return false;
   const std::optional<std::string> path = file.match(name);
   bool has_pass = false;
   for (const ReportedTest& test : output.cases) {

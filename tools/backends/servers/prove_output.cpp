@@ -14,11 +14,22 @@ std::string prove_name(const std::string& number, const std::string& file) {
   return "test " + number + " of " + file;
 }
 
-ReportedTest failure_at(const std::string& position, const std::vector<ProveResult>& results) {
-  const auto found = std::ranges::find_if(results, [&](const ProveResult& each) {
-    return each.position == position && each.test.result == ReportedTest::Result::failed;
-  });
-  return found != results.end() ? found->test : ReportedTest{position};
+// A command may run files with the same relative path in several folders.
+void add_failures_at(const std::string& position, const std::vector<ProveResult>& results,
+                     std::vector<ReportedTest>& cases) {
+  const std::size_t count = cases.size();
+  for (const ProveResult& each : results) {
+    if (each.position == position && each.test.result == ReportedTest::Result::failed)
+      cases.push_back(each.test);
+  }
+  if (cases.size() == count) cases.push_back({position});
+}
+
+// Perl computes descriptions while the test runs, so their numbers may be data. Test2 opens a
+// buffered subtest with a brace.
+std::string name_of_description(const std::string& description) {
+  static const LogPattern number("0x[0-9a-f]+|[0-9]+"), brace(" \\{$"), escape("\\\\#");
+  return number.replace_all(escape.replace_all(brace.replace_all(description, ""), "#"), "N");
 }
 
 // Test::More exits with the number of its failures unless it dies. Other programs exit with 1.
@@ -36,6 +47,7 @@ void read_prove_summary(const std::vector<std::string>& lines,
   static const LogPattern heading("^([^ ]+) +\\(Wstat: ([0-9]+) .*Failed: ([0-9]+)\\)"),
       list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
       tap("^((not )?ok |1\\.\\.|TAP version|# )"), verbose("^[^ ]+ \\.\\.+ ?$"),
+      death("^# Looks like your test exited with "),
       abnormal("^  (Parse errors|Non-zero wait status):");
   // With -v, it has printed the TAP of each file after a line with only the file's name.
   const auto is_verbose = [](const std::string& name, const std::string& next) {
@@ -47,7 +59,7 @@ void read_prove_summary(const std::vector<std::string>& lines,
   for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
     if (const std::vector<std::string> parts = heading.groups(*line); !parts.empty()) {
       file = parts[1];
-      report.is_incomplete |= !is_status_of_failures(parts[2], parts[3]);
+      report.is_incomplete |= !is_status_of_failures(parts[2], parts[3]) || has_match(lines, death);
     }
     report.is_incomplete |= abnormal.match(*line).has_value();
     std::optional<std::string> ranges = list.match(*line);
@@ -59,7 +71,7 @@ void read_prove_summary(const std::vector<std::string>& lines,
       const std::uint64_t last = *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first;
       for (std::uint64_t number = first; number > 0 && number <= last && number - first < kRangeMax;
            ++number)
-        report.cases.push_back(failure_at(prove_name(std::to_string(number), file), results));
+        add_failures_at(prove_name(std::to_string(number), file), results, report.cases);
     }
   }
 }
@@ -72,18 +84,18 @@ std::vector<ProveResult> read_prove_file(const std::vector<std::string>& argumen
   const auto path =
       std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
   if (path == arguments.end()) return {};
-  std::vector<ProveResult> results = {{"", {*path, "", skipped}}};
+  std::vector<ProveResult> results = {{*path, {*path, "", skipped}}};
   std::map<std::string, int> counts;
   for (const std::string& line : visible_lines(tap)) {
     const std::vector<std::string> parts = result.groups(directive.replace_all(line, ""));
     if (parts.empty()) continue;
     const auto outcome = directive.match(line) ? skipped : parts[1] == "ok" ? passed : failed;
-    results.push_back({prove_name(parts[2], *path), {parts[4], *path, outcome}});
-    ++counts[parts[4]];
+    results.push_back(
+        {prove_name(parts[2], *path), {name_of_description(parts[4]), *path, outcome}});
+    ++counts[results.back().test.name];
   }
   for (auto& [position, test] : results) {
-    if (!position.empty() && (test.name.empty() || counts[test.name] > 1))
-      test = {position, "", test.result};
+    if (test.name.empty() || counts[test.name] > 1) test = {position, "", test.result};
   }
   return results;
 }

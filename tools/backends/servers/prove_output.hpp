@@ -11,8 +11,9 @@
 
 namespace ordeal::tools {
 
+/// A result in the TAP of a test file.
 struct ProveResult {
-  std::string position;  ///< "test NUMBER of FILE".
+  std::string position;  ///< "test NUMBER of FILE", or the file for its own entry.
   /// Named by its description, with the file as its suite, if no other test of the file has that
   /// description. Otherwise it is named by `position`, which any earlier insertion changes.
   ReportedTest test;

@@ -100,7 +100,7 @@ class RunnerProgress {
   struct Process {
     sim::process::ExecutedProgram program;
     int parent = 0;
-    std::set<std::string_view> libraries;  // See RunnerFacts, also for the next three.
+    std::set<std::string_view> libraries;  // See RunnerFacts, also for the next four.
     bool is_observed = false;
     bool has_created_file = false;
     bool has_children = false;

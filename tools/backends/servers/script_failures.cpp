@@ -9,13 +9,13 @@
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
-#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kCheckWordsMax = 16;  // The names of two checks often begin alike.
+constexpr const char* kTargetPrefix = "target ";
 constexpr std::string_view kTargetVariable = "ORDEAL_TARGET=";
 
 // Returns the groups of a line that reports a failed target: 2 is its depth, and 4 its name.

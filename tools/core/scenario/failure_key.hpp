@@ -11,9 +11,6 @@
 
 namespace ordeal::tools {
 
-/// Begins the cause of a failed target of make.
-inline constexpr const char* kTargetPrefix = "target ";
-
 /// Identifies a failure across seeds and variations of a scenario. It has no times, counts or data
 /// values. Two runs have the same failure if they have a failure with the same key.
 struct FailureKey {
