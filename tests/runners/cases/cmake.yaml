@@ -70,3 +70,16 @@ will_fail_for_two_tests:
       set_tests_properties(total b PROPERTIES WILL_FAIL "TRUE")
   expect: not fixed
   source: a review
+
+fixed_beside_similar_will_fail:
+  command: ctest
+  files:
+    CTestTestfile.cmake: |
+      add_test(parse /bin/sh p.sh)
+      add_test(parse-invalid /bin/false)
+      set_tests_properties(parse-invalid PROPERTIES  WILL_FAIL "TRUE")
+    p.sh: exit 1
+  edit:
+    p.sh: exit 0
+  expect: fixed
+  source: a review

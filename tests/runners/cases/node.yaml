@@ -957,3 +957,31 @@ known_site_beside_failed_todo:
   - site: a.test.js:2
   expect: pass
   source: a review
+
+known_site_beside_namesake:
+  command: node --test
+  files:
+    a.test.js: |
+      const { it } = require("node:test"); const assert=require("assert");
+      it("works", () => { assert.equal(1,2); });
+    b.test.js: |
+      const { it } = require("node:test"); const assert=require("assert");
+      it("works", () => { assert.equal(1,2); });
+  known:
+  - site: a.test.js:2
+  expect: fail
+  source: a review
+
+deleted_file_with_similar_path:
+  command: node --test
+  files:
+    test/index.test.js: |
+      require("./nope"); const { it } = require("node:test");
+      it("one", () => {});
+    pkg/test/index.test.js: |
+      const { it } = require("node:test");
+      it("two", () => {});
+  edit:
+    test/index.test.js: null
+  expect: not fixed
+  source: a review

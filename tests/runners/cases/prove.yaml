@@ -359,3 +359,12 @@ dies_with_number_of_failures:
   - subject: b
   expect: fail
   source: a review
+
+descriptions_that_differ_in_numbers:
+  command: prove t
+  files:
+    t/a.t: use Test::More; ok 1,"new"; ok 0,"ipv4 parses"; ok 1,"ipv6 parses"; done_testing;
+  known:
+  - subject: ipv* parses
+  expect: pass
+  source: a review

@@ -103,8 +103,9 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   if (failed.empty()) return;
   static const LogPattern heading(
       "^_+ .*[a-z].* _+$|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL ) |^  [0-9]+\\) ");
-  // Only pytest, Jest, Vitest and unittest give one test a section for each of its failures.
-  static const LogPattern separate_heading("^_|^  ● |^ FAIL "),
+  // These headings, and those of unittest after a rule, begin the section of a single failure.
+  static const LogPattern separate_heading("^_|^  ● |^ FAIL |^ *(not ok|✖) "),
+      todo(" # [Tt][Oo][Dd][Oo]|[0-9]ms\\) # "),
       pytest_part("^=+ .* =+$|^[0-9]+ (passed|failed|x[a-z]+).* in [0-9]");
   std::map<const ReportedTest*, std::vector<Lines>> sections;
   const ReportedTest* current = nullptr;
@@ -125,7 +126,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
             !test.subtest.empty() && subtest_pattern(line).ends_with(test.subtest);
         return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
       });
-      if (resemblance(line, *current) == 0) current = nullptr;
+      if (resemblance(line, *current) == 0 || todo.match(line)) current = nullptr;
       if (current != nullptr && (is_separate || sections[current].empty()))
         sections[current].emplace_back();
     }

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/test_output.hpp"
@@ -89,9 +90,10 @@ bool is_listed_as_passed(const TestOutput& output, const TestScope& scope,
 // versions use a relative path.
 bool has_node_file_passed(const TestOutput& output, const std::string& name,
                           const TestCounter& declared) {
-  static const LogPattern file("^/?(.*\\.[cm]?[jt]s)$"), summary("^(#|ℹ) pass ");
-  if (!name.starts_with('/') && !has_match(output.lines, summary)) return false;
-  const std::optional<std::string> path = file.match(name);
+  static const LogPattern file("^/(.*\\.[cm]?[jt]s)$"), summary("^(#|ℹ) pass ");
+  const bool is_relative = !name.starts_with('/') && has_match(output.lines, summary);
+  const std::optional<std::string> path =
+      file.match(is_relative ? kProjectFolder + ('/' + name) : name);
   bool has_pass = false;
   for (const ReportedTest& test : output.cases) {
     if (!path || declared({test.name, *path, true}) == 0) continue;

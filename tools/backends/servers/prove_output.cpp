@@ -25,11 +25,16 @@ void add_failures_at(const std::string& position, const std::vector<ProveResult>
   if (cases.size() == count) cases.push_back({position});
 }
 
-// Perl computes descriptions while the test runs, so their numbers may be data. Test2 opens a
-// buffered subtest with a brace.
-std::string name_of_description(const std::string& description) {
-  static const LogPattern number("0x[0-9a-f]+|[0-9]+"), brace(" \\{$"), escape("\\\\#");
-  return number.replace_all(escape.replace_all(brace.replace_all(description, ""), "#"), "N");
+// Test2 opens a buffered subtest with a brace.
+std::string plain_description(const std::string& description) {
+  static const LogPattern brace(" \\{$"), escape("\\\\#");
+  return escape.replace_all(brace.replace_all(description, ""), "#");
+}
+
+// Perl computes descriptions while the test runs, so their numbers may be data.
+std::string description_pattern(const std::string& description) {
+  static const LogPattern number("0x[0-9a-f]+|[0-9]+");
+  return number.replace_all(description, "N");
 }
 
 // Test::More exits with the number of its failures unless it dies. Other programs exit with 1.
@@ -85,17 +90,21 @@ std::vector<ProveResult> read_prove_file(const std::vector<std::string>& argumen
       std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
   if (path == arguments.end()) return {};
   std::vector<ProveResult> results = {{*path, {*path, "", skipped}}};
-  std::map<std::string, int> counts;
+  std::map<std::string, int> counts, pattern_counts;
   for (const std::string& line : visible_lines(tap)) {
     const std::vector<std::string> parts = result.groups(directive.replace_all(line, ""));
     if (parts.empty()) continue;
     const auto outcome = directive.match(line) ? skipped : parts[1] == "ok" ? passed : failed;
-    results.push_back(
-        {prove_name(parts[2], *path), {name_of_description(parts[4]), *path, outcome}});
+    results.push_back({prove_name(parts[2], *path), {plain_description(parts[4]), *path, outcome}});
     ++counts[results.back().test.name];
+    ++pattern_counts[description_pattern(results.back().test.name)];
   }
   for (auto& [position, test] : results) {
-    if (test.name.empty() || counts[test.name] > 1) test = {position, "", test.result};
+    if (test.name.empty() || counts[test.name] > 1) {
+      test = {position, "", test.result};
+    } else if (pattern_counts[description_pattern(test.name)] == 1) {
+      test.name = description_pattern(test.name);
+    }
   }
   return results;
 }

@@ -62,11 +62,13 @@ std::size_t TestSources::count_namesakes(const TestScope& scope) const {
 
 bool TestSources::expects_failure(const TestScope& scope) const {
   static const LogPattern will_fail(
-      "^ *set_tests_properties\\((.*) PROPERTIES.* WILL_FAIL +\"?([1-9]|[TtYy]|[Oo][Nn])");
+      "^ *set_tests_properties\\((.*) PROPERTIES.* WILL_FAIL +\"?([1-9]|[TtYy]|[Oo][Nn])"),
+      quote("\\[=*\\[|]=*]|\"");
   for (const std::string& path : paths_) {
     if (!path.ends_with(kCTestFile)) continue;
     for (const std::string& line : split_at(read_file_(path).value_or(""), '\n')) {
-      if (has_word(will_fail.match(line).value_or(""), scope.name)) return true;
+      const std::string names = quote.replace_all(will_fail.match(line).value_or(""), "");
+      if ((' ' + names + ' ').find(' ' + scope.name + ' ') != names.npos) return true;
     }
   }
   return std::ranges::any_of(declared().expected_failures, [&](const std::string& title) {
