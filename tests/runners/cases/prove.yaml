@@ -368,3 +368,11 @@ descriptions_that_differ_in_numbers:
   - subject: ipv* parses
   expect: pass
   source: a review
+
+verbose_dies_after_plan_beside_known_test:
+  source: a tester
+  command: prove -v t
+  files:
+    t/a.t: use Test::More; ok 0, "banner"; ok 1, "cart"; done_testing; die "audit";
+  known: [{subject: banner}]
+  expect: not pass

@@ -58,7 +58,8 @@ void read_prove_summary(const std::vector<std::string>& lines,
   const auto is_verbose = [](const std::string& name, const std::string& next) {
     return verbose.match(name) && tap.match(next);
   };
-  if (report.is_present && std::ranges::adjacent_find(lines, is_verbose) != lines.end()) return;
+  const bool has_tap =
+      report.is_present && std::ranges::adjacent_find(lines, is_verbose) != lines.end();
   std::string file;
   bool is_in_list = false;
   for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
@@ -67,6 +68,7 @@ void read_prove_summary(const std::vector<std::string>& lines,
       report.is_incomplete |= !is_status_of_failures(parts[2], parts[3]) || has_match(lines, death);
     }
     report.is_incomplete |= abnormal.match(*line).has_value();
+    if (has_tap) continue;
     std::optional<std::string> ranges = list.match(*line);
     if (!ranges && is_in_list) ranges = more.match(*line);
     is_in_list = ranges.has_value();
