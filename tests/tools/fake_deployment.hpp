@@ -68,7 +68,7 @@ class FakeDeployment final : public DeploymentControl {
 
   const Deployment& deployment() const override { return config; }
   const ExpectedFailures& failures() const override { return expected; }
-  void report_guarded_tests(std::uint64_t, const std::string&) override {}
+  std::optional<GuardedTest>& guarded_test() override { return failed_guarded_test; }
   const Supervision& supervision() const override { return supervision_; }
   void recheck_readiness(bool) override { ++recheck_count; }
   std::string unmet_condition(sim::Node&) const override { return "it hangs"; }
@@ -106,6 +106,7 @@ class FakeDeployment final : public DeploymentControl {
 
   Deployment config;
   ExpectedFailures expected;
+  std::optional<GuardedTest> failed_guarded_test;
   std::vector<std::string> hanging;  ///< The nodes that do not become ready while they are listed.
   std::function<Response(const std::string& node, const std::string& program)> respond =
       [](const auto&, const auto&) { return Response{"x=1\n"}; };

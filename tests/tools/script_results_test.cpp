@@ -49,8 +49,9 @@ TEST_CASE("a file of prove that dies after its plan has another failure") {
 }
 
 TEST_CASE("a test of prove is named by its description if that is unique") {
-  const TestFiles files{.prove_results = read_prove_file(
-                            {"perl", "a.t"}, "not ok 1 - total\nnot ok 2 - row\nok 3 - row\n")};
+  const std::vector<ProveResult> results =
+      read_prove_file({"perl", "a.t"}, "not ok 1 - total\nnot ok 2 - row\nok 3 - row\n");
+  const TestFiles files{.prove_results = results};
   const TestOutput output = read_test_output(
       "Test Summary Report\na.t (Wstat: 512 Tests: 3 Failed: 2)\n  Failed tests:  1-2\n", files);
   CHECK(joined(spec_names(output.failed), ",") == "total,test 2 of a.t");

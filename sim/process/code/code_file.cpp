@@ -280,15 +280,23 @@ std::pair<Address, Address> CodeFile::range_of(std::string_view function) const 
   if (found != go_functions_.end()) return {found->begin, found->end};
   // A program of Go without that table is too old to pass its values in registers.
   if (std::ranges::count(sections_, ".go.buildinfo", &Section::name) != 0) return {};
+  const auto symbol = std::ranges::find(function_symbols(), function, &FunctionSymbol::name);
+  if (symbol == function_symbols().end()) return {};
+  return {symbol->begin, symbol->end};
+}
+
+const std::vector<CodeFile::FunctionSymbol>& CodeFile::function_symbols() const {
+  if (function_symbols_) return *function_symbols_;
+  function_symbols_.emplace();
   for (const Section& section : sections_) {
     if (section.header.sh_type != SHT_SYMTAB && section.header.sh_type != SHT_DYNSYM) continue;
     for (const Elf64_Sym& symbol : entries_of<Elf64_Sym>(section.bytes)) {
-      if (symbol.st_size != 0 && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC &&
-          symbol_name(elf_, section.header, symbol) == function)
-        return {symbol.st_value, symbol.st_value + symbol.st_size};
+      if (symbol.st_size == 0 || ELF64_ST_TYPE(symbol.st_info) != STT_FUNC) continue;
+      function_symbols_->push_back({symbol_name(elf_, section.header, symbol), symbol.st_value,
+                                    symbol.st_value + symbol.st_size});
     }
   }
-  return {};
+  return *function_symbols_;
 }
 
 const std::vector<Instruction>& CodeFile::exits_of(const std::string& function,
@@ -329,12 +337,8 @@ const Instruction* CodeFile::original_of(std::string_view code) const {
 
 std::string CodeFile::function_at(Address address) const {
   if (const GoFunction* function = go_function_at(address)) return std::string(function->name);
-  for (const Section& section : sections_) {
-    if (section.header.sh_type != SHT_SYMTAB && section.header.sh_type != SHT_DYNSYM) continue;
-    for (const Elf64_Sym& symbol : entries_of<Elf64_Sym>(section.bytes)) {
-      if (address - symbol.st_value < symbol.st_size && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC)
-        return demangled(std::string(symbol_name(elf_, section.header, symbol)));
-    }
+  for (const FunctionSymbol& symbol : function_symbols()) {
+    if (symbol.begin <= address && address < symbol.end) return demangled(std::string(symbol.name));
   }
   return "";
 }

@@ -74,6 +74,13 @@ class CodeFile {
     std::string_view bytes;
   };
 
+  struct FunctionSymbol {
+    std::string_view name;  // Mangled.
+    Address begin;
+    Address end;
+  };
+
+  const std::vector<FunctionSymbol>& function_symbols() const;
   void read_sections();
   void find_lock_functions();
   const GoFunction* go_function_at(Address address) const;
@@ -90,6 +97,7 @@ class CodeFile {
   std::vector<GElf_Phdr> segments_;  // Those with code.
   std::vector<Section> sections_;
   std::vector<GoFunction> go_functions_;
+  mutable std::optional<std::vector<FunctionSymbol>> function_symbols_;
   std::optional<std::set<Address>> lock_functions_;  // See decode().
   std::optional<std::vector<Instruction>> emulated_;
   std::map<Address, std::vector<Instruction>> chunks_;

@@ -140,15 +140,15 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-// Sets RegressionGuard::tests and `test_file`. A script that stops at the failure goes on once that
+// Sets RegressionGuard::test. A script that stops at the failure goes on once that
 // is known, as it will after the fix, and may then run further tests with the same name.
 void record_guarded_test(Scenario regression, const FailureKey& key, const RunResult& result,
                          RegressionGuard& guards) {
-  if (result.cluster.guarded_tests == 0) return;
+  if (!result.cluster.guarded_test) return;
   regression.known_failures.emplace_back().pattern = FailurePattern::of(key);
-  const std::uint64_t count = run_and_confirm(regression).cluster.guarded_tests;
-  guards.tests = count > 0 ? count : result.cluster.guarded_tests;
-  guards.test_file = result.cluster.guarded_test_file;
+  guards.test =
+      run_and_confirm(regression).cluster.guarded_test.value_or(*result.cluster.guarded_test);
+  guards.test.file = result.cluster.guarded_test->file;
 }
 
 }  // namespace

@@ -14,7 +14,7 @@
 #include "tools/backends/supervisor/supervision.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/run/program_events.hpp"
-#include "tools/core/scenario/failure_key.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 
@@ -36,9 +36,8 @@ struct ExpectedFailures {
   bool is_known_at_any_site(const std::string& check, const protocols::ViolationKey& key) const;
 
   std::vector<KnownFailure> known;
-  FailurePattern guarded;           ///< Empty unless the scenario is a regression.
-  std::uint64_t guarded_tests = 1;  ///< See RegressionGuard::tests.
-  std::string guarded_test_file;    ///< See RegressionGuard::test_file.
+  FailurePattern guarded;  ///< Empty unless the scenario is a regression.
+  GuardedTest guarded_test;
 };
 
 class DeploymentControl {
@@ -48,8 +47,8 @@ class DeploymentControl {
   /// Has the group of the test runner; see with_test_runner().
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
-  /// Raises ClusterResult::guarded_tests to `count`. The first call sets its `guarded_test_file`.
-  virtual void report_guarded_tests(std::uint64_t count, const std::string& file) = 0;
+  /// Returns the value that becomes ClusterResult::guarded_test.
+  virtual std::optional<GuardedTest>& guarded_test() = 0;
 
   // Readiness
 

@@ -133,8 +133,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
   failures_.known = scenario.known_failures;
   if (scenario.guards) {
     failures_.guarded = scenario.guards->breaks;
-    failures_.guarded_tests = scenario.guards->tests;
-    failures_.guarded_test_file = scenario.guards->test_file;
+    failures_.guarded_test = scenario.guards->test;
   }
   is_open_loop_ = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};

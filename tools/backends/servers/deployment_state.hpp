@@ -58,12 +58,7 @@ class DeploymentState final : public DeploymentControl {
   /// tools/core/cli/child_modes.hpp, up to ISOLATION. The twin's client is that of twin_program().
   const Deployment& deployment() const override { return deployment_; }
   const ExpectedFailures& failures() const override { return failures_; }
-  void report_guarded_tests(std::uint64_t count, const std::string& file) override {
-    if (guarded_test_file_.empty()) guarded_test_file_ = file;
-    guarded_tests_ = std::max(guarded_tests_, count);
-  }
-  std::uint64_t guarded_tests() const { return guarded_tests_; }
-  const std::string& guarded_test_file() const { return guarded_test_file_; }
+  std::optional<GuardedTest>& guarded_test() override { return guarded_test_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
@@ -191,8 +186,7 @@ class DeploymentState final : public DeploymentControl {
   std::map<sim::NodeId, std::uint64_t> prepared_disks_;  // Their disk_generation().
   std::map<sim::NodeId, Variables> own_variables_;
   ExpectedFailures failures_;
-  std::uint64_t guarded_tests_ = 0;
-  std::string guarded_test_file_;
+  std::optional<GuardedTest> guarded_test_;
 };
 
 }  // namespace ordeal::tools

@@ -15,7 +15,7 @@ std::string prove_name(const std::string& number, const std::string& file) {
 }
 
 // A command may run files with the same relative path in several folders.
-void add_failures_at(const std::string& position, const std::vector<ProveResult>& results,
+void add_failures_at(const std::string& position, std::span<const ProveResult> results,
                      std::vector<ReportedTest>& cases) {
   const std::size_t count = cases.size();
   for (const ProveResult& each : results) {
@@ -46,8 +46,8 @@ bool is_status_of_failures(const std::string& wait_status, const std::string& fa
 
 }  // namespace
 
-void read_prove_summary(const std::vector<std::string>& lines,
-                        const std::vector<ProveResult>& results, TestReport& report) {
+void read_prove_summary(const std::vector<std::string>& lines, std::span<const ProveResult> results,
+                        TestReport& report) {
   constexpr std::uint64_t kRangeMax = 1'000;
   static const LogPattern heading("^([^ ]+) +\\(Wstat: ([0-9]+) .*Failed: ([0-9]+)\\)"),
       list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),

@@ -3,6 +3,7 @@
 // the failed tests, as "test NUMBER of FILE". All lines must be those of visible_lines().
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,8 +21,8 @@ struct ProveResult {
 };
 
 /// Adds the failed tests in the summary of prove, under their names in `results` if they have any.
-void read_prove_summary(const std::vector<std::string>& lines,
-                        const std::vector<ProveResult>& results, TestReport& report);
+void read_prove_summary(const std::vector<std::string>& lines, std::span<const ProveResult> results,
+                        TestReport& report);
 
 /// Returns the results in the `tap` of a test file that was run with `arguments`, and a skipped
 /// entry with the name of the file.

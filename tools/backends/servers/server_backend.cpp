@@ -174,8 +174,7 @@ class ServerBackend final : public NodeBackend {
   }
 
   void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
-    result.cluster.guarded_tests = DeploymentState::of(cluster)->guarded_tests();
-    result.cluster.guarded_test_file = DeploymentState::of(cluster)->guarded_test_file();
+    result.cluster.guarded_test = DeploymentState::of(cluster)->guarded_test();
     result.have_servers_recovered = std::ranges::none_of(
         DeploymentState::of(cluster)->supervision().nodes, [&](const auto& entry) {
           const SupervisedNode& node = entry.second;

@@ -7,6 +7,7 @@
 #include <functional>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -81,7 +82,7 @@ struct TestFiles {
   TestPredicate has_run = {};      ///< True if an event of a runner names the test.
   SourceReader read_sources = {};  ///< See TestSources::read_all().
   bool has_only_skips = false;     ///< There are events about tests, and each is a skip.
-  std::vector<ProveResult> prove_results = {};
+  std::span<const ProveResult> prove_results = {};
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

@@ -163,8 +163,8 @@ class TestRunner final : public DeploymentPhase {
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
   bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
-  std::size_t namesakes_ = 1;             // Likewise; see RegressionGuard::tests.
-  bool has_left_test_file_ = false;       // Likewise; see RegressionGuard::test_file.
+  std::size_t namesakes_ = 1;             // Likewise; see GuardedTest::namesakes.
+  bool has_left_test_file_ = false;       // Likewise; see GuardedTest::file.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

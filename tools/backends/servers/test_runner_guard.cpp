@@ -46,16 +46,16 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
         execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
     return;
   }
-  for (const ProveResult& each : execution.progress.prove_results()) {
-    if ((key.subject.ends_with(".t") || key.cause.ends_with(".t")) &&
-        each.test.result != ReportedTest::Result::failed)
-      output.cases.push_back(each.test);
+  if (key.subject.ends_with(".t") || key.cause.ends_with(".t")) {
+    for (const ProveResult& each : execution.progress.prove_results()) {
+      if (each.test.result != ReportedTest::Result::failed) output.cases.push_back(each.test);
+    }
   }
   const FileReader read_file = file_reader(*execution.test);
   const TestSources sources(execution.sources, output.lines, read_file);
   const TestScope own{key.subject, suite_of(key)};
   const TestCounter declared = std::bind_front(&TestSources::count_namesakes, &sources);
-  const std::string& file = control_.failures().guarded_test_file;
+  const std::string& file = control_.failures().guarded_test.file;
   const bool has_file = !file.empty() && read_file(file);
   std::vector<RunnerEvent> events = execution.progress.test_events();
   for (RunnerEvent& event : events) event.file = project_path(event.file);
@@ -70,26 +70,29 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   has_guarded_test_passed_ =
       observed.has_passed(output).value_or(is_in_text) && !sources.expects_failure(own);
   namesakes_ = observed.count_namesakes();
-  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_tests > 1))
+  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_test.namesakes > 1))
     namesakes_ = output.count_namesakes(key, declared);
   has_left_test_file_ =
       has_file && std::ranges::count(observed.files_of(ReportedTest::Result::passed), file) == 0;
-  if (!output.has_failed(key)) return;
+  if (!output.has_failed(key) || namesakes_ == 0) return;
   const std::vector<std::string> files = observed.files_of(ReportedTest::Result::failed);
-  control_.report_guarded_tests(namesakes_, files.empty() ? "" : files.front());
+  std::optional<GuardedTest>& failed = control_.guarded_test();
+  if (!failed) failed.emplace();
+  failed->namesakes = std::max<std::uint64_t>(failed->namesakes, namesakes_);
+  if (failed->file.empty() && !files.empty()) failed->file = files.front();
 }
 
 // Returns why the latest execution does not show that the guarded test has passed.
 std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
   const FailureKey guarded = control_.failures().guarded.literal_key();
-  const std::uint64_t needed = control_.failures().guarded_tests;
+  const std::uint64_t needed = control_.failures().guarded_test.namesakes;
   const bool has_namesakes = needed == 1 || namesakes_ >= needed;
   if (has_guarded_test_passed_ && has_namesakes && !has_left_test_file_) return std::nullopt;
   if (guarded.subject.empty())
     return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
   const std::string test = "the test \"" + guarded.subject + '"';
   if (has_guarded_test_passed_ && has_namesakes) {
-    return test + " has not passed in " + control_.failures().guarded_test_file +
+    return test + " has not passed in " + control_.failures().guarded_test.file +
            ", but only a test with its name. If it has moved, update guards.test_file";
   }
   if (has_guarded_test_passed_) {

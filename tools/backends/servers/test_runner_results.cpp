@@ -183,16 +183,15 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   const std::string& name = execution.test->name;
   const bool has_steps =
       execution.steps && has_failed_step && !control_.failures().is_known(name, {});
-  const auto withhold = [&](const char* reason) {
+  const auto withhold = [&](const char* reason, const char* code = nullptr) {
     unmet_.insert(name + ", past its known failure");
-    caveats_.insert(name + reason);
+    if (code == nullptr) return void(caveats_.insert(name + reason));
+    suspicions_.emplace(name + reason, code);
   };
   if (is_undecided && execution.steps->has_unexplained_exit()) {
-    unmet_.insert(name + ", past its known failure");
-    suspicions_.emplace(
-        name +
-            " fails although its runner has returned success for the known tests; let it "
-            "rely on that result, or end a failed check of its own with a `FAIL:` line",
+    withhold(
+        " fails although its runner has returned success for the known tests; let it rely on that "
+        "result, or end a failed check of its own with a `FAIL:` line",
         kUnconfirmedFailureCode);
   } else if (is_undecided) {
     withhold(

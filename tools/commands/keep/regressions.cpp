@@ -26,8 +26,7 @@ std::string run_alone(Scenario scenario) {
   scenario.known_failures.clear();
   scenario.guards->site.clear();
   scenario.guards->rules = 0;
-  scenario.guards->tests = 1;
-  scenario.guards->test_file.clear();
+  scenario.guards->test = {};
   scenario.guards->others.clear();
   scenario.guards->reached.clear();
   scenario.guards->runs = 1;

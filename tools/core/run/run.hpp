@@ -203,10 +203,9 @@ struct ClusterResult {
   std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
   std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
-  std::set<std::string> log_patterns;  ///< of the servers' lines; see log_pattern_of()
-  std::uint64_t system_calls = 0;      ///< of traced programs
-  std::uint64_t guarded_tests = 0;     ///< RegressionGuard::tests, if the guarded test has failed
-  std::string guarded_test_file;       ///< RegressionGuard::test_file, likewise
+  std::set<std::string> log_patterns;       ///< of the servers' lines; see log_pattern_of()
+  std::uint64_t system_calls = 0;           ///< of traced programs
+  std::optional<GuardedTest> guarded_test;  ///< Set if the test of a regression has failed.
 };
 
 /// The results of the protocol's own protocols::Properties.

@@ -119,10 +119,10 @@ KeySet guard_keys(Scenario& scenario) {
           key("rules", as::count(guards.rules, 0, 1'000'000),
               "the number of rules of the guarded property that a search must evaluate")
               .printed_if(guards.rules != 0),
-          key("tests", as::count(guards.tests, 1, 1'000'000'000),
+          key("tests", as::count(guards.test.namesakes, 1, 1'000'000'000),
               "the number of tests that must have the guarded test's name, if numbers are ignored")
-              .printed_if(guards.tests != 1),
-          key("test_file", as::quoted(as::text(guards.test_file)),
+              .printed_if(guards.test.namesakes != 1),
+          key("test_file", as::quoted(as::text(guards.test.file)),
               "the file in which the guarded test must pass, while that file exists"),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),

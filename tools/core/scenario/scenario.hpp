@@ -73,6 +73,14 @@ struct ProtocolNames {
   bool operator==(const ProtocolNames&) const = default;
 };
 
+/// Describes the failed test of a regression at the time when it was kept.
+struct GuardedTest {
+  /// The number of tests with its name, if numbers are ignored. Another of them would stand in for
+  /// it if it were removed.
+  std::uint64_t namesakes = 1;
+  std::string file = {};  ///< Relative to the project if it is inside. Empty if it is unknown.
+};
+
 /// The failure that a regression guards against, and its trigger conditions. See
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
@@ -80,11 +88,7 @@ struct RegressionGuard {
   std::string site;  ///< FailureKey::site when the failure was kept
   /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
   std::uint64_t rules = 0;
-  /// The number of tests that had the name of the guarded one then, if numbers are ignored. Another
-  /// of them would stand in for it if it were removed.
-  std::uint64_t tests = 1;
-  /// The file of the guarded test, relative to the project if it is inside. Empty if it is unknown.
-  std::string test_file;
+  GuardedTest test;
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;
