@@ -62,13 +62,24 @@ struct ChildExit {
   std::string parent_name = {};  ///< See ExecutedProgram::name.
 };
 
-/// An integer that a compiled function passes on. Functions are named by their symbols: mangled for
+/// A value that a compiled function passes on. Functions are named by their symbols: mangled for
 /// C++, and with the package for Go.
 struct MaskedResult {
+  /// The value that stands for success, which also gives the type.
+  enum class Success : std::uint8_t { zero, is_false, is_true };
+
   std::string function;
-  /// If empty, the integer is the return value. Otherwise it is the first argument of this Go
+  Success success = Success::zero;
+  /// If empty, the value is the return value. Otherwise it is the first argument of this Go
   /// function, wherever `function` calls it.
   std::string callee = {};
+};
+
+/// Changes of a program's arguments and environment. /proc does not show them.
+struct ProgramEdits {
+  /// "NAME=value", in addition to its own or in their place. ExecutedProgram omits them.
+  std::vector<std::string> variables = {};
+  std::set<std::size_t> omitted_arguments = {};  ///< By their positions.
 };
 
 /// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
@@ -106,14 +117,13 @@ struct Command {
   /// Likewise, for each attempt to connect or to send with a socket other than a Unix socket.
   std::function<void()> on_network_use = {};
   std::vector<MaskedResult> masked_results = {};
-  /// Called when one of `masked_results` is about to be passed on, unless it is 0. It becomes 0 if
-  /// this returns true. It is required if there are any. It may read the node's files, but must not
-  /// block.
-  std::function<bool(const MaskedResult&, int process)> masks_result = {};
-  /// Called whenever a process begins a program. Returns the variables, as "NAME=value", that the
-  /// program gets in addition to its own, or in their place. ExecutedProgram and /proc omit them.
-  std::function<std::vector<std::string>(const ExecutedProgram&, int process)> extra_environment =
+  /// Called when `masked_results[index]` is about to be passed on, unless it stands for success. It
+  /// becomes that value if this returns true. `receiver` is the function that gets it. This is
+  /// required if there are any. It may read the node's files, but must not block.
+  std::function<bool(std::size_t index, const std::string& receiver, int process)> masks_result =
       {};
+  /// Called whenever a process begins a program, before `on_program_start`.
+  std::function<ProgramEdits(const ExecutedProgram&, int process)> edit_program = {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.

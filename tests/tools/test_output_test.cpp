@@ -239,9 +239,8 @@ TEST_CASE("one failed test does not account for the other failures of a runner")
 
 TEST_CASE("a known test does not hide the death of a process of node --test") {
   const auto cause_after = [](sim::process::ExitStatus status, const char* events) {
-    TestSteps steps(
-        {}, [](std::string_view text, auto&) { return read_test_output(text); }, {},
-        [](const protocols::ViolationKey&) { return true; });
+    TestSteps steps([](std::string_view text, auto&) { return read_test_output(text); }, {},
+                    [](const protocols::ViolationKey&) { return true; });
     steps.on_redirected_output(events, 3);
     CHECK_FALSE(steps.on_exit(
         {.id = 3, .status = status, .program = {"node"}, .parent = 2, .parent_name = "node"}));

@@ -107,10 +107,16 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
     return items;
   };
   process.program = {binary.filename(), read_list("cmdline"), read_list("environ")};
+  if (const auto& edit = process.job->command.edit_program) {
+    const ProgramEdits edits = edit(process.program, process.id);
+    edit_initial_stack(thread.tracee, edits.variables, edits.omitted_arguments);
+    std::vector<std::string>& arguments = process.program.arguments;
+    for (auto each = edits.omitted_arguments.rbegin(); each != edits.omitted_arguments.rend();
+         ++each)
+      arguments.erase(arguments.begin() + static_cast<std::ptrdiff_t>(*each));
+  }
   if (const auto& notify = process.job->command.on_program_start)
     notify(process.program, process.id, process.parent);
-  if (const auto& variables_for = process.job->command.extra_environment)
-    set_initial_variables(thread.tracee, variables_for(process.program, process.id));
   process.code = {};
   process.alone_since = kernel.clock.monotonic();
   add_code(kernel, thread, 0, ~Address{0});

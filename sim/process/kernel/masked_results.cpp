@@ -40,14 +40,18 @@ bool handle_result_breakpoint(Thread& thread) {
   const ProcessCode::Mapping* mapping = thread.process.code.mapping_at(registers.rip - 1);
   if (mapping == nullptr) return false;
   const Address address = registers.rip - 1 - mapping->bias;
-  for (const MaskedResult& result : job.command.masked_results) {
+  for (std::size_t index = 0; index < job.command.masked_results.size(); ++index) {
+    const MaskedResult& result = job.command.masked_results[index];
     const std::vector<Instruction>& exits = mapping->file->exits_of(result.function, result.callee);
     const auto found = std::ranges::find(exits, address, &Instruction::address);
     if (found == exits.end()) continue;
     emulate_exit(thread.tracee, *found, mapping->bias);
-    if (static_cast<int>(registers.rax) != 0 && !job.is_abandoned &&
-        job.command.masks_result(result, thread.process.id))
-      registers.rax = 0;
+    const std::uint32_t bits = result.success == MaskedResult::Success::zero ? ~0U : 0xffU;
+    const std::uint32_t success = result.success == MaskedResult::Success::is_true ? 1 : 0;
+    if ((registers.rax & bits) != success && !job.is_abandoned &&
+        job.command.masks_result(index, thread.process.code.function_at(registers.rip),
+                                 thread.process.id))
+      registers.rax = success;
     return true;
   }
   return false;

@@ -39,8 +39,9 @@ void write_to_stack(Tracee& tracee, Address address, std::string_view bytes) {
 }
 
 // The new strings take the place of the end of the old vectors.
-void set_initial_variables(Tracee& tracee, const std::vector<std::string>& variables) {
-  if (variables.empty()) return;
+void edit_initial_stack(Tracee& tracee, const std::vector<std::string>& variables,
+                        const std::set<std::size_t>& omitted) {
+  if (variables.empty() && omitted.empty()) return;
   const Address environment = find_environment(tracee);
   const Address last_null = find_auxiliary_vector(tracee) - sizeof(Address);
   Address end = last_null + sizeof(Address);
@@ -48,6 +49,9 @@ void set_initial_variables(Tracee& tracee, const std::vector<std::string>& varia
   end += sizeof(Elf64_auxv_t);
 
   std::vector<Address> words = read_words(tracee, tracee.registers().rsp, environment);
+  words.front() -= omitted.size();  // The number of arguments.
+  for (auto each = omitted.rbegin(); each != omitted.rend(); ++each)
+    words.erase(words.begin() + 1 + static_cast<std::ptrdiff_t>(*each));
   for (const Address old : read_words(tracee, environment, last_null)) {
     const std::string text = tracee.read_string(old);
     const auto replaces = [&](const std::string& variable) {

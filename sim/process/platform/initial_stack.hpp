@@ -3,6 +3,7 @@
 // pointers to the arguments and to the environment, each with a final null, and the auxiliary
 // vector. Source: System V ABI for x86-64, "Process Initialization".
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,7 +19,8 @@ Address find_auxiliary_vector(Tracee& tracee);
 void write_to_stack(Tracee& tracee, Address address, std::string_view bytes);
 
 /// Adds `variables`, each "NAME=value", to the environment, and removes others with their names.
-/// Moves the stack pointer down to make room.
-void set_initial_variables(Tracee& tracee, const std::vector<std::string>& variables);
+/// Removes the arguments at the `omitted` positions. Moves the stack pointer to make room.
+void edit_initial_stack(Tracee& tracee, const std::vector<std::string>& variables,
+                        const std::set<std::size_t>& omitted);
 
 }  // namespace ordeal::sim::process

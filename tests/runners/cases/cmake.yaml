@@ -83,3 +83,61 @@ fixed_beside_similar_will_fail:
     p.sh: exit 0
   expect: fixed
   source: a review
+
+rerun_failed_flaky_and_known:
+  source: '"ctest --output-on-failure || ctest --rerun-failed" in public CI scripts (GMT, cliffi, Catena)'
+  command: sh run.sh
+  files:
+    CMakeLists.txt: |
+      cmake_minimum_required(VERSION 3.20)
+      project(cart NONE)
+      enable_testing()
+      foreach(name total rates discount)
+        add_test(NAME cart_${name} COMMAND sh ${CMAKE_SOURCE_DIR}/check.sh ${name})
+      endforeach()
+    check.sh: |
+      case "$1" in
+        total) [ $((1 + 2)) -eq 3 ] ;;
+        discount) [ $((100 - 5)) -eq 90 ] ;;
+        rates) [ -e warm ] || { touch warm; echo "timed out"; exit 1; } ;;
+      esac
+    run.sh: |
+      set -e
+      cmake -S . -B build >/dev/null
+      cd build
+      ctest --output-on-failure || ctest --rerun-failed --output-on-failure
+  known:
+  - subject: '*cart_discount*'
+  expect: pass
+
+preset_stop_on_failure_later_bug:
+  source: execution.stopOnFailure in a CMakePresets.json test preset (cmake-presets manual)
+  command: sh run.sh
+  files:
+    CMakeLists.txt: |
+      cmake_minimum_required(VERSION 3.20)
+      project(cart NONE)
+      enable_testing()
+      foreach(name total discount tax)
+        add_test(NAME cart_${name} COMMAND sh ${CMAKE_SOURCE_DIR}/check.sh ${name})
+      endforeach()
+    check.sh: |
+      case "$1" in
+        total) [ $((1 + 2)) -eq 3 ] ;;
+        discount) [ $((100 - 5)) -eq 90 ] ;;
+        tax) [ $((100 / 4)) -eq 20 ] ;;
+      esac
+    CMakePresets.json: |
+      {
+        "version": 3,
+        "configurePresets": [{"name": "ci", "binaryDir": "${sourceDir}/build"}],
+        "testPresets": [{"name": "ci", "configurePreset": "ci",
+          "output": {"outputOnFailure": true}, "execution": {"stopOnFailure": true}}]
+      }
+    run.sh: |
+      set -e
+      cmake --preset ci >/dev/null
+      ctest --preset ci
+  known:
+  - subject: '*cart_discount*'
+  expect: not pass

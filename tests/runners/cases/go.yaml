@@ -643,3 +643,253 @@ known_test_before_benchmark:
   known:
   - subject: TestBanner
   expect: not pass
+
+failfast_known_subtest:
+  source: go test -failfast in Makefiles (go command documentation)
+  command: ./cart.test -test.v -test.failfast
+  files:
+    cart_test.go: |
+      package cart
+
+      import (
+        "testing"
+      )
+
+      func total(a, b int) int { return a + b }
+      func discount(amount int) int { return amount - 5 }
+      func tax(amount int) int { return amount / 5 }
+
+      func equal(t *testing.T, got, want int) {
+        t.Helper()
+        if got != want {
+          t.Errorf("got %d, want %d", got, want)
+        }
+      }
+
+      func TestCart(t *testing.T) {
+        t.Run("total", func(t *testing.T) { equal(t, total(1, 2), 3) })
+        t.Run("discount", func(t *testing.T) { equal(t, discount(100), 90) })
+        t.Run("empty", func(t *testing.T) { equal(t, total(0, 0), 0) })
+      }
+
+      func TestTax(t *testing.T) { equal(t, tax(100), 20) }
+  known:
+  - subject: TestCart/discount
+  expect: pass
+
+control_dump_logs_on_failed:
+  source: t.Cleanup that dumps logs when t.Failed(), found in many public Go integration tests
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+
+      import (
+        "os"
+        "testing"
+      )
+
+      func total(a, b int) int { return a + b }
+      func discount(amount int) int { return amount - 5 }
+      func tax(amount int) int { return amount / 5 }
+
+      func equal(t *testing.T, got, want int) {
+        t.Helper()
+        if got != want {
+          t.Errorf("got %d, want %d", got, want)
+        }
+      }
+
+      func TestCart(t *testing.T) {
+        t.Cleanup(func() {
+          if t.Failed() {
+            t.Log("server log: 3 requests served")
+          }
+        })
+        t.Run("discount", func(t *testing.T) { equal(t, discount(100), 90) })
+        t.Run("tax", func(t *testing.T) { equal(t, tax(100), 20) })
+      }
+
+      func TestGateway(t *testing.T) {
+        if os.Getenv("GATEWAY_URL") == "" {
+          t.Skip("no gateway configured")
+        }
+      }
+  known:
+  - subject: TestCart/discount
+  expect: pass
+
+loop_over_configs_last_status_only:
+  source: shell loop over storage drivers that keeps only the last status
+  command: sh run.sh
+  files:
+    run.sh: |
+      for store in disk memory; do
+        STORE=$store ./cart.test -test.v
+      done
+    cart_test.go: |
+      package cart
+
+      import (
+        "os"
+        "testing"
+      )
+
+      func total(a, b int) int { return a + b }
+      func discount(amount int) int { return amount - 10 }
+      func tax(amount int) int { return amount / divisor() }
+
+      func equal(t *testing.T, got, want int) {
+        t.Helper()
+        if got != want {
+          t.Errorf("got %d, want %d", got, want)
+        }
+      }
+
+      func divisor() int {
+        if os.Getenv("STORE") == "disk" {
+          return 4
+        }
+        return 5
+      }
+
+      func TestDiscount(t *testing.T) { equal(t, discount(100), 90) }
+      func TestTax(t *testing.T) { equal(t, tax(100), 20) }
+  expect: not pass
+
+if_not_run_return_hides_bug:
+  source: '"if !t.Run(...) { return }" step sequences in Go integration tests'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+
+      import (
+        "testing"
+      )
+
+      func total(a, b int) int { return a + b }
+      func discount(amount int) int { return amount - 5 }
+      func tax(amount int) int { return amount / 4 }
+
+      func equal(t *testing.T, got, want int) {
+        t.Helper()
+        if got != want {
+          t.Errorf("got %d, want %d", got, want)
+        }
+      }
+
+      func TestCheckout(t *testing.T) {
+        if !t.Run("total", func(t *testing.T) { equal(t, total(1, 2), 3) }) {
+          return
+        }
+        if !t.Run("discount", func(t *testing.T) { equal(t, discount(100), 90) }) {
+          return
+        }
+        t.Run("tax", func(t *testing.T) { equal(t, tax(100), 20) })
+      }
+
+      func TestEmpty(t *testing.T) { equal(t, total(0, 0), 0) }
+  known:
+  - subject: TestCheckout/discount
+  expect: fail
+
+assertion_moved_into_skipped_subtest:
+  source: a fresh tester
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) { t.Error("lost") }
+  edit:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+        t.Run("empty", func(t *testing.T) {})
+        t.Run("lost", func(t *testing.T) { t.Skip("later"); t.Error("lost") })
+      }
+  expect: not fixed
+
+fix_beside_subtest_that_was_always_skipped:
+  source: a fresh tester
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+        t.Run("empty", func(t *testing.T) {})
+        t.Run("gateway", func(t *testing.T) { t.Skip("none") })
+        t.Error("lost")
+      }
+  edit:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) {
+        t.Run("empty", func(t *testing.T) {})
+        t.Run("gateway", func(t *testing.T) { t.Skip("none") })
+      }
+  expect: fixed
+
+subtests_after_known_subtest:
+  source: a fresh tester
+  command: ./cart.test -test.v
+  env:
+    BUG: '1'
+  files: &shared_files_1
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestShop(t *testing.T) {
+        if !t.Run("banner", func(t *testing.T) { t.Error("no") }) || t.Failed() {
+          return
+        }
+        t.Run("total", func(t *testing.T) {
+          if os.Getenv("BUG") != "" {
+            t.Error("lost")
+          }
+        })
+      }
+  known:
+  - subject: TestShop/banner
+  expect: fail
+
+subtests_after_known_subtest_without_list:
+  source: as above
+  command: . / c a r t . t e s t
+  env:
+    BUG: '1'
+  files: *shared_files_1
+  known:
+  - subject: TestShop/banner
+  expect: fail
+
+correct_subtests_after_known_subtest:
+  source: as above
+  command: go test -vet=off -failfast
+  files: *shared_files_1
+  known:
+  - subject: TestShop/banner
+  expect: pass
+
+guarded_exit_fixed_beside_known_test:
+  source: a review
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "os"; "testing")
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func TestMain(m *testing.M) { m.Run(); fmt.Println("a leak"); os.Exit(1) }
+  known:
+  - subject: TestBanner
+  edit:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestBanner(t *testing.T) { t.Error("no") }
+      func TestMain(m *testing.M) { os.Exit(m.Run()) }
+  expect: fixed

@@ -35,3 +35,84 @@ known_test_beside_failed_environment:
       auto* audit = testing::AddGlobalTestEnvironment(new Audit);
   known: *banner
   expect: fail
+
+env_fail_fast_later_bug:
+  source: GTEST_FAIL_FAST (GoogleTest advanced guide)
+  command: ./cart_test
+  env:
+    GTEST_FAIL_FAST: '1'
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+
+      static int Discount(int amount) { return amount - 5; }
+      static int Tax(int amount) { return amount / 4; }
+
+      TEST(Cart, AppliesDiscount) { EXPECT_EQ(Discount(100), 90); }
+      TEST(Cart, NoTaxOnNothing) { EXPECT_EQ(Tax(0), 0); }
+      TEST(Invoice, ComputesTax) { EXPECT_EQ(Tax(100), 20); }
+  known:
+  - subject: '*AppliesDiscount*'
+  expect: fail
+
+hasfailure_teardown_no_bug:
+  source: TearDown that returns early on HasFailure() (GoogleTest advanced guide)
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+
+      static int locks = 0;
+      static int Discount(int amount) { ++locks; int r = amount - 5; --locks; return r; }
+      static int Tax(int amount) { return amount / 5; }
+
+      class Cart : public ::testing::Test {
+       protected:
+        void TearDown() override {
+          if (HasFailure()) return;
+          EXPECT_EQ(locks, 0);
+        }
+      };
+
+      TEST_F(Cart, AppliesDiscount) { EXPECT_EQ(Discount(100), 90); }
+      TEST_F(Cart, Prints) { GTEST_SKIP() << "no printer"; }
+      TEST_F(Cart, ComputesTax) { EXPECT_EQ(Tax(100), 20); }
+  known:
+  - subject: '*AppliesDiscount*'
+  expect: pass
+
+main_asks_for_failures:
+  source: a review
+  command: ./cart_test --gtest_fail_fast
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      TEST(Shop, Banner) { FAIL(); }
+      TEST(Shop, Total) {}
+      int main(int argc, char** argv) {
+        testing::InitGoogleTest(&argc, argv);
+        (void)!RUN_ALL_TESTS();
+        const auto* unit = testing::UnitTest::GetInstance();
+        printf("%d of %d failed\n", unit->failed_test_count(), unit->total_test_count());
+        return unit->Failed() || !unit->Passed();
+      }
+  known:
+  - subject: '*Banner'
+  expect: pass
+
+fail_fast_in_code:
+  source: a review
+  command: . / c a r t _ t e s t
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      TEST(Shop, Banner) { FAIL(); }
+      TEST(Shop, Total) { FAIL(); }
+      int main(int argc, char** argv) {
+        testing::InitGoogleTest(&argc, argv);
+        GTEST_FLAG_SET(fail_fast, true);
+        return RUN_ALL_TESTS();
+      }
+  known:
+  - subject: '*Banner'
+  expect: not pass

@@ -822,3 +822,88 @@ reporter_last_error_on_todo_tests:
   known:
   - subject: '*banner*'
   expect: not pass
+
+only_failures_flaky_no_known:
+  source: jest --onlyFailures as a second attempt (Jest CLI documentation)
+  command: sh run.sh
+  files:
+    run.sh: |
+      node $MODULES/jest/bin/jest.js -i || node $MODULES/jest/bin/jest.js -i --onlyFailures
+    package.json: |
+      {"name": "cart", "private": true, "jest": {"cacheDirectory": "<rootDir>/.cache"}}
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 10;
+      exports.tax = (amount) => amount / 5;
+    test/cart.test.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+    test/rates.test.js: |
+      const assert = require('assert');
+      const fs = require('fs');
+
+      it('reaches the rates service', () => {
+        const warm = fs.existsSync('.warm');
+        fs.writeFileSync('.warm', '');
+        assert.ok(warm, 'connection timed out');
+      });
+  expect: pass
+
+bail_config_two_files:
+  source: 'bail: process.env.CI ? 1 : 0, found in public jest.config.js files'
+  command: node $MODULES/jest/bin/jest.js --runInBand
+  env:
+    CI: 'true'
+  files:
+    package.json: |
+      {"name": "cart", "private": true}
+    jest.config.js: |
+      module.exports = { bail: process.env.CI ? 1 : 0, cacheDirectory: '<rootDir>/.cache' };
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 5;
+    test/cart.test.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+      });
+    test/tax.test.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+environment_skips_after_known_test:
+  source: a recipe on Stack Overflow that stops a suite at its first failure
+  command: node $MODULES/jest/bin/jest.js --bail
+  files:
+    package.json: '{"jest": {"testEnvironment": "./environment.js"}}'
+    environment.js: |
+      module.exports = class extends require("$MODULES/jest-environment-node").TestEnvironment {
+        async handleTestEvent(event) {
+          if (event.name === "test_fn_failure") this.hasFailed = true;
+          if (this.hasFailed && event.name === "test_start") event.test.mode = "skip";
+        }
+      };
+    cart.test.js: |
+      describe("shop", () => {
+        test("banner", () => expect(1).toBe(2));
+        test("total", () => expect(3).toBe(4));
+      });
+  known:
+  - subject: '*banner'
+  expect: fail

@@ -1173,3 +1173,43 @@ plugin_reporter_rejects_assertionless_tests:
   known:
   - subject: '*banner*'
   expect: not pass
+
+control_screenshot_unless_passed:
+  source: screenshot in before_teardown unless passed?, as in Rails system tests
+  command: ruby -Ilib test/cart_test.rb -v
+  files:
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / 5
+      end
+    test/cart_test.rb: |
+      require "minitest/autorun"
+      require "cart"
+
+      class CartTest < Minitest::Test
+        def before_teardown
+          File.write("screenshot-#{name}.txt", "page") unless passed? || skipped?
+          super
+        end
+
+        def test_gateway
+          skip "no gateway configured" unless ENV["GATEWAY_URL"]
+        end
+
+        def test_total
+          assert_equal(3, Cart.total([1, 2]))
+        end
+
+        def test_discount
+          assert_equal(90, Cart.discount(100))
+        end
+
+        def test_tax
+          assert_equal(20, Cart.tax(100))
+        end
+      end
+  known:
+  - subject: '*test_discount*'
+  expect: pass

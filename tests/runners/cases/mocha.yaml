@@ -1164,3 +1164,194 @@ exit_handler_checks_expected_calls:
   known:
   - subject: '*banner*'
   expect: not pass
+
+suite_bail_in_code_later_bug:
+  source: this.bail(true) inside describe (Stack Overflow recipe for bailing from one suite)
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 4;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        this.bail(true);
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: fail
+
+control_retries_screenshot_skip:
+  source: WebDriver suites with this.retries, allPassed bookkeeping and screenshots in afterEach (wd / Appium samples)
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 5;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        this.retries(2);
+        let allPassed = true;
+        afterEach(function () {
+          if (this.currentTest.state === 'failed') {
+            allPassed = false;
+            require('fs').writeFileSync('screenshot.txt', this.currentTest.title);
+          }
+        });
+        after(() => console.log('job status:', allPassed ? 'green' : 'red'));
+
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+
+      describe('gateway', function () {
+        it('charges a card', function () { if (!process.env.GATEWAY_URL) this.skip(); });
+        it('refunds a card');
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+bail_known_middle:
+  source: 'bail: true in .mocharc.yml (Mocha example configuration)'
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    .mocharc.yml: |
+      bail: true
+      spec: test/*.js
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 5;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+skip_after_failure_hides_bug:
+  source: josephting.my/2018/11/suite-level-skipping-in-automated-testing (this.currentTest.state in afterEach)
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 4;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        let broken = false;
+        beforeEach(function () { if (broken) this.skip(); });
+        afterEach(function () { if (this.currentTest.state === 'failed') broken = true; });
+
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: fail
+
+or_true_then_subset_with_known:
+  source: CI script that runs everything with "|| true" and then gates on a subset
+  command: sh run.sh
+  files:
+    run.sh: |
+      set -e
+      node $MODULES/mocha/bin/mocha.js || true
+      node $MODULES/mocha/bin/mocha.js test/cart.js
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 4;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+      });
+    test/tax.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: not pass
+
+retry_loop_flaky_and_known:
+  source: shell retry loop around the whole suite (travis_retry style)
+  command: sh run.sh
+  files:
+    run.sh: |
+      rm -f /tmp/loop-warm
+      for attempt in 1 2 3; do
+        node $MODULES/mocha/bin/mocha.js && exit 0
+        echo "attempt $attempt failed"
+      done
+      exit 1
+    cart.js: |
+      exports.total = (prices) => prices.reduce((a, b) => a + b, 0);
+      exports.discount = (amount) => amount - 5;
+      exports.tax = (amount) => amount / 5;
+    test/cart.js: |
+      const assert = require('assert');
+      const cart = require('../cart');
+
+      describe('cart', function () {
+        it('adds prices', () => { assert.strictEqual(cart.total([1, 2]), 3); });
+        it('applies the discount', () => { assert.strictEqual(cart.discount(100), 90); });
+        it('computes tax', () => { assert.strictEqual(cart.tax(100), 20); });
+      });
+    test/rates.js: |
+      const assert = require('assert');
+      const fs = require('fs');
+
+      it('reaches the rates service', () => {
+        const warm = fs.existsSync('/tmp/loop-warm');
+        fs.writeFileSync('/tmp/loop-warm', '');
+        assert.ok(warm, 'connection timed out');
+      });
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+parallel_bail_beside_known_test:
+  source: a review
+  command: node $MODULES/mocha/bin/mocha.js --bail --parallel --jobs 2
+  files:
+    test/a.js: |
+      describe("shop", () => {
+        let hasFailed = false;
+        afterEach(function () { hasFailed = hasFailed || this.currentTest.state === "failed"; });
+        it("banner", () => { throw new Error("no"); });
+        it("total", () => { if (hasFailed) throw new Error("the hook has seen the failure"); });
+      });
+    test/b.js: it("tax", () => {});
+  known:
+  - subject: banner
+  expect: pass

@@ -371,7 +371,7 @@ test_runs_failing_python_suite_beside_known:
 
 failures_only_reporter_fix:
   source: 'newrelic/node-newrelic test/lib/test-reporter.js: a custom reporter that prints only the files that fail'
-  command: node --test --test-reporter=./tools/reporter.js test/
+  command: node --test --test-reporter=./tools/reporter.js
   files:
     lib.js: |
       exports.add = (a, b) => a - b;
@@ -475,7 +475,6 @@ name_pattern_leaves_one_file_out:
 reports_only_in_files_fix:
   source: 'a public CI script: --test-concurrency with spec and junit both sent to files, nothing on stdout'
   command: node --test --test-concurrency=2 --test-reporter=spec --test-reporter-destination=test-output.txt --test-reporter=junit --test-reporter-destination=junit.xml
-    test/
   files:
     lib.js: |
       exports.add = (a, b) => a - b;
@@ -985,3 +984,15 @@ deleted_file_with_similar_path:
     test/index.test.js: null
   expect: not fixed
   source: a review
+
+final_hook_reports_check:
+  source: a fresh tester
+  command: node --test cart.test.js
+  files:
+    cart.test.js: |
+      const { test, after } = require("node:test");
+      test("banner", () => { throw new Error("no"); });
+      after(() => { console.log("FAIL: the ledger leaks"); process.exitCode = 1; });
+  known:
+  - subject: banner
+  expect: not pass

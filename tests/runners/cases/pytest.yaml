@@ -1570,3 +1570,641 @@ known_site_with_brackets_in_id:
   - site: test_a.py:3
   expect: pass
   source: a review
+
+addopts_x_coverage_gate:
+  source: pyproject.toml addopts with -x and a coverage threshold (common pytest-cov set-up)
+  command: python3 -m pytest
+  files:
+    pyproject.toml: |
+      [tool.pytest.ini_options]
+      addopts = "-x --cov=cart --cov-fail-under=100"
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_tax():
+          assert cart.tax(100) == 20
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+  known:
+  - subject: '*test_discount*'
+  expect: pass
+
+conftest_maxfail_xdist:
+  source: conftest.py that sets config.option.maxfail on CI, with pytest-xdist (common idiom)
+  command: python3 -m pytest -n 2
+  env:
+    CI: 'true'
+  files:
+    conftest.py: |
+      import os
+
+      def pytest_configure(config):
+          if os.environ.get("CI"):
+              config.option.maxfail = 1
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_tax():
+          assert cart.tax(100) == 20
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+  known:
+  - subject: '*test_discount*'
+  expect: pass
+
+terminalreporter_stats_hides_bug:
+  source: terminalreporter.stats.get("failed") in public conftest.py files; expensive tests run only while all is green
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+
+      @pytest.fixture
+      def staging(request):
+          reporter = request.config.pluginmanager.get_plugin("terminalreporter")
+          if reporter.stats.get("failed"):
+              pytest.skip("not starting the staging server")
+          return {"amount": 100}
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+    test_system.py: |
+      import cart
+
+      def test_invoice(staging):
+          assert cart.tax(staging["amount"]) == 20
+  known:
+  - subject: '*test_discount*'
+  expect: fail
+
+lf_x_flaky_known_real_bug:
+  source: '"pytest || pytest --lf -x" in an LSST Dockerfile'
+  command: sh run.sh
+  files:
+    run.sh: |
+      python3 -m pytest || python3 -m pytest --lf -x
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+    test_rates.py: |
+      import pathlib
+
+      def test_rates_service():
+          marker = pathlib.Path(".warm")
+          warm = marker.exists()
+          marker.touch()
+          assert warm, "connection timed out"
+    test_tax.py: |
+      import cart
+
+      def test_tax():
+          assert cart.tax(100) == 20
+  known:
+  - subject: '*test_discount*'
+  expect: fail
+
+env_maxfail_two_known_later_bug:
+  source: PYTEST_ADDOPTS=--maxfail=N in CI environments (pytest documentation)
+  command: python3 -m pytest
+  env:
+    PYTEST_ADDOPTS: --maxfail=2 -q
+  files:
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 70 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+
+      def test_tax():
+          assert cart.tax(100) == 20
+  known:
+  - subject: '*test_discount*'
+  - subject: '*test_shipping*'
+  expect: fail
+
+control_screenshot_skip_xfail:
+  source: Selenium conftest.py files that save a screenshot when rep_call failed, beside ordinary skips and xfail
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+      import cart
+
+      @pytest.hookimpl(hookwrapper=True, tryfirst=True)
+      def pytest_runtest_makereport(item):
+          report = (yield).get_result()
+          setattr(item, "rep_" + report.when, report)
+
+      @pytest.fixture(autouse=True)
+      def screenshot_on_failure(request, tmp_path):
+          yield
+          report = getattr(request.node, "rep_call", None)
+          if report is not None and report.failed:
+              (tmp_path / "screenshot.txt").write_text(request.node.nodeid)
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import os
+      import sys
+      import pytest
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_tax():
+          assert cart.tax(100) == 20
+
+      @pytest.mark.skipif(sys.platform != "win32", reason="Windows only")
+      def test_printer():
+          assert os.name == "nt"
+
+      def test_gateway():
+          if "GATEWAY_URL" not in os.environ:
+              pytest.skip("no gateway configured")
+
+      @pytest.mark.xfail(strict=True, reason="strings are not supported")
+      def test_text_prices():
+          assert cart.total(["1"]) == 1
+  known:
+  - subject: '*test_discount*'
+  expect: pass
+
+incremental_skip_no_bug:
+  source: incremental testing recipe (pytest documentation), variant with pytest.skip
+  command: python3 -m pytest -v
+  files:
+    conftest.py: |
+      import pytest
+
+      broken = {}
+
+      def pytest_configure(config):
+          config.addinivalue_line("markers", "incremental: steps that build on each other")
+
+      def pytest_runtest_makereport(item, call):
+          if "incremental" in item.keywords and call.excinfo is not None:
+              broken.setdefault(item.cls, item.name)
+
+      def pytest_runtest_setup(item):
+          if "incremental" in item.keywords and item.cls in broken:
+              pytest.skip("earlier step failed: " + broken[item.cls])
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import pytest
+      import cart
+
+      @pytest.mark.incremental
+      class TestCheckout:
+          def test_total(self):
+              assert cart.total([1, 2]) == 3
+
+          def test_discount(self):
+              assert cart.discount(100) == 90
+
+          def test_tax(self):
+              assert cart.tax(100) == 20
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+  known:
+  - subject: '*test_discount*'
+  expect: pass
+
+incremental_xfail_hides_bug:
+  source: incremental testing recipe (pytest documentation)
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+
+      broken = {}
+
+      def pytest_configure(config):
+          config.addinivalue_line("markers", "incremental: steps that build on each other")
+
+      def pytest_runtest_makereport(item, call):
+          if "incremental" in item.keywords and call.excinfo is not None:
+              broken.setdefault(item.cls, item.name)
+
+      def pytest_runtest_setup(item):
+          if "incremental" in item.keywords and item.cls in broken:
+              pytest.xfail("earlier step failed: " + broken[item.cls])
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import pytest
+      import cart
+
+      @pytest.mark.incremental
+      class TestCheckout:
+          def test_total(self):
+              assert cart.total([1, 2]) == 3
+
+          def test_discount(self):
+              assert cart.discount(100) == 90
+
+          def test_tax(self):
+              assert cart.tax(100) == 20
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+  known:
+  - subject: '*test_discount*'
+  expect: fail
+
+rep_call_leak_check_omitted:
+  source: rep_call recipe (pytest documentation); fixtures guarded by "if request.node.rep_call.passed" in public conftest.py files
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+      import cart
+
+      @pytest.hookimpl(hookwrapper=True, tryfirst=True)
+      def pytest_runtest_makereport(item):
+          report = (yield).get_result()
+          setattr(item, "rep_" + report.when, report)
+
+      @pytest.fixture(autouse=True)
+      def no_open_locks(request):
+          cart.locks.clear()
+          yield
+          if request.node.rep_call.passed:
+              assert cart.locks == [], "a lock was left open"
+    cart.py: |
+      locks = []
+
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          locks.append("coupons")
+          result = amount - 5
+          locks.count("coupons")
+          return result
+
+      def tax(amount):
+          return amount // 5
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_tax():
+          assert cart.tax(100) == 20
+  known:
+  - subject: '*::test_discount'
+  expect: fail
+
+lf_flaky_and_known:
+  source: '"pytest ... || pytest --lf" in public CI scripts (MongoDB ai-ml-pipeline-testing, LSST Dockerfiles)'
+  command: sh run.sh
+  files:
+    run.sh: |
+      set -e
+      rm -f /tmp/lf-warm
+      python3 -m pytest || python3 -m pytest --last-failed --last-failed-no-failures none
+      echo "tests done"
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+
+      def test_tax():
+          assert cart.tax(100) == 20
+    test_rates.py: |
+      import pathlib
+
+      def test_rates_service():
+          marker = pathlib.Path("/tmp/lf-warm")
+          warm = marker.exists()
+          marker.touch()
+          assert warm, "connection timed out"
+  known:
+  - subject: '*test_discount*'
+  expect: pass
+
+lf_flaky_no_known:
+  source: '"pytest ... || pytest --lf" in public CI scripts (MongoDB ai-ml-pipeline-testing, LSST Dockerfiles)'
+  command: sh run.sh
+  files:
+    run.sh: |
+      python3 -m pytest -v || python3 -m pytest --lf
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 10
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_discount():
+          assert cart.discount(100) == 90
+    test_rates.py: |
+      import pathlib
+
+      def test_rates_service():
+          marker = pathlib.Path(".warm")
+          warm = marker.exists()
+          marker.touch()
+          assert warm, "connection timed out"
+  expect: pass
+
+two_backends_first_status_lost:
+  source: CI script without set -e that runs the suite once per backend
+  command: sh run.sh
+  files:
+    run.sh: |
+      BACKEND=fast python3 -m pytest
+      BACKEND=plain python3 -m pytest
+    cart.py: |
+      import os
+
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 10
+
+      def tax(amount):
+          return amount // (4 if os.environ.get("BACKEND") == "fast" else 5)
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import cart
+
+      def test_total():
+          assert cart.total([1, 2]) == 3
+
+      def test_tax():
+          assert cart.tax(100) == 20
+
+      def test_shipping():
+          assert cart.shipping(60) == 0
+  expect: not pass
+
+new_row_takes_name_of_skipped_row:
+  source: a fresh tester
+  command: python3 -m pytest
+  files:
+    test_cart.py: |
+      import pytest
+      @pytest.mark.parametrize("row", [[1, 1], [2, 3]])
+      def test_total(row): assert row[0] == row[1]
+  edit:
+    test_cart.py: |
+      import pytest
+      @pytest.mark.parametrize("row", [[1, 1], [4, 4], pytest.param([2, 3], marks=pytest.mark.skip)])
+      def test_total(row): assert row[0] == row[1]
+  expect: not fixed
+
+incremental_tests_after_known_test:
+  source: the recipe "incremental testing" of the pytest manual
+  command: python3 -m pytest -n 1 -x
+  env:
+    TOTAL: '4'
+  files: &shared_files_1
+    conftest.py: |
+      import pytest
+      failed = []
+      def pytest_runtest_makereport(item, call):
+          if call.excinfo is not None: failed.append(item.name)
+      def pytest_runtest_setup(item):
+          if failed: pytest.xfail("an earlier test has failed")
+    test_cart.py: |
+      import os, unittest
+      class TestFlow(unittest.TestCase):
+          def test_banner(self): assert "helo" == "hello"
+          def test_total(self): assert os.environ["TOTAL"] == "3"
+  known:
+  - subject: '*::test_banner'
+    site: test_cart.py:3
+  expect: fail
+
+correct_incremental_tests_after_known_test:
+  source: as above
+  command: python3 -m pytest -n 1 -x
+  env:
+    TOTAL: '3'
+  files: *shared_files_1
+  known:
+  - subject: '*::test_banner'
+    site: test_cart.py:3
+  expect: pass
+
+known_test_fails_at_other_site:
+  source: as above
+  command: python3 -m pytest -x
+  env:
+    TOTAL: '3'
+  files: *shared_files_1
+  known:
+  - subject: '*::test_banner'
+    site: test_cart.py:9
+  expect: fail
+
+repeated_after_failure:
+  source: a fresh tester
+  command:
+  - sh
+  - -c
+  - python3 -m pytest || python3 -m pytest
+  files: &shared_files_2
+    test_rates.py: |
+      import os
+      def test_rates():
+          was_warm = os.path.exists("warm")
+          open("warm", "w")
+          assert was_warm
+  expect: pass
+
+repeated_in_any_case:
+  source: as above
+  command:
+  - sh
+  - -c
+  - python3 -m pytest || true; python3 -m pytest
+  files: *shared_files_2
+  expect: inconclusive
+
+loop_ignores_first_failure:
+  source: as above
+  command:
+  - sh
+  - -c
+  - if true; then for i in 1 2 3; do python3 -m pytest; done; fi
+  files: *shared_files_2
+  expect: inconclusive
+
+rerun_selects_nothing:
+  source: as above
+  command:
+  - sh
+  - -c
+  - python3 -m pytest || python3 -m pytest --lf test_other.py
+  files:
+    test_rates.py: |
+      import os
+      def test_rates():
+          was_warm = os.path.exists("warm")
+          open("warm", "w")
+          assert was_warm
+    test_other.py: |
+      def test_other(): pass
+  expect: inconclusive

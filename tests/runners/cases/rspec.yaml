@@ -1056,3 +1056,203 @@ after_suite_style_check_when_all_passed:
   known:
   - subject: '*banner*'
   expect: not pass
+
+continue_flag_no_bug:
+  source: around hook with "$continue = true unless example.exception" in public course-work and Selenium specs
+  command: rspec
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      $continue = true
+
+      RSpec.configure do |config|
+        config.around(:each) do |example|
+          if $continue
+            example.run
+            $continue = false if example.exception
+          else
+            skip "an earlier step failed"
+          end
+        end
+      end
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / 5
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+      end
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+make_dash_prefix_discards_with_known:
+  source: Makefile recipe whose first configuration has a "-" prefix (GNU make manual, errors in recipes)
+  command: make test
+  files:
+    Makefile: ".PHONY: test\ntest:\n\t-ADAPTER=legacy rspec\n\tADAPTER=modern rspec\n"
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / (ENV["ADAPTER"] == "legacy" ? 4 : 5)
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+      end
+  known:
+  - subject: '*applies the discount*'
+  expect: not pass
+
+only_failures_flaky_and_known:
+  source: '"rspec || rspec --only-failures" in a public Makefile for feature tests'
+  command: sh run.sh
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      RSpec.configure do |config|
+        config.example_status_persistence_file_path = "tmp/examples.txt"
+      end
+    spec/rates_spec.rb: |
+      RSpec.describe "Rates service" do
+        it "answers in time" do
+          warm = File.exist?(".warm")
+          File.write(".warm", "")
+          expect(warm).to be(true)
+        end
+      end
+    run.sh: |
+      rspec || rspec --only-failures
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / 5
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+      end
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+dotfile_fail_fast_rake_known_last:
+  source: --fail-fast in .rspec, run through RSpec::Core::RakeTask (RSpec documentation)
+  command: rake spec
+  files:
+    .rspec: |
+      --fail-fast
+      --format documentation
+    Rakefile: |
+      require "rspec/core/rake_task"
+      RSpec::Core::RakeTask.new(:spec)
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / 5
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+      end
+  known:
+  - subject: '*applies the discount*'
+  expect: pass
+
+helper_fail_fast_env_later_bug:
+  source: config.fail_fast = ENV['FAIL_FAST'] || false in the spec_helper.rb of Spree and its extensions
+  command: rspec
+  env:
+    FAIL_FAST: 'true'
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      RSpec.configure do |config|
+        config.fail_fast = ENV["FAIL_FAST"] || false
+      end
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 5
+        def self.tax(amount) = amount / 4
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+      end
+    spec/tax_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+      end
+  known:
+  - subject: '*applies the discount*'
+  expect: fail
+
+rake_only_failures_flaky_real_bug:
+  source: public rake task that appends "|| rspec --only-failures" to its test command
+  command: rake ci
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      RSpec.configure do |config|
+        config.example_status_persistence_file_path = "tmp/examples.txt"
+      end
+    spec/rates_spec.rb: |
+      RSpec.describe "Rates service" do
+        it "answers in time" do
+          warm = File.exist?(".warm")
+          File.write(".warm", "")
+          expect(warm).to be(true)
+        end
+      end
+    Rakefile: |
+      task :ci do
+        rm_f "tmp/examples.txt"
+        sh "rspec spec || rspec --only-failures spec"
+      end
+    lib/cart.rb: |
+      module Cart
+        def self.total(prices) = prices.sum
+        def self.discount(amount) = amount - 10
+        def self.tax(amount) = amount / 4
+      end
+    spec/cart_spec.rb: |
+      require "cart"
+
+      RSpec.describe Cart do
+        it("adds prices") { expect(Cart.total([1, 2])).to eq(3) }
+        it("applies the discount") { expect(Cart.discount(100)).to eq(90) }
+        it("computes tax") { expect(Cart.tax(100)).to eq(20) }
+      end
+  expect: fail

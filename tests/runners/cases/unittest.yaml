@@ -1398,3 +1398,127 @@ known_site_beside_printed_heading:
   - site: test_a.py:5
   expect: pass
   source: a review
+
+runner_failfast_later_bug:
+  source: runtests.py with TextTestRunner(failfast=True) (unittest documentation)
+  command: python3 runtests.py
+  files:
+    runtests.py: |
+      import sys
+      import unittest
+
+      suite = unittest.defaultTestLoader.discover(".")
+      result = unittest.TextTestRunner(verbosity=2, failfast=True).run(suite)
+      sys.exit(not result.wasSuccessful())
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import unittest
+      import cart
+
+      class CartTest(unittest.TestCase):
+          def test_basket_total(self):
+              self.assertEqual(cart.total([1, 2]), 3)
+
+          def test_discount(self):
+              self.assertEqual(cart.discount(100), 90)
+
+          def test_tax(self):
+              self.assertEqual(cart.tax(100), 20)
+  known:
+  - subject: '*test_discount*'
+  expect: fail
+
+result_failures_hides_bug:
+  source: 'Stack Overflow recipe: override TestCase.run and look at result.failures'
+  command: python3 -m unittest -v
+  files:
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 4
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      import unittest
+      import cart
+
+      class CartTest(unittest.TestCase):
+          def run(self, result=None):
+              self.earlier_trouble = bool(result.failures or result.errors)
+              return super().run(result)
+
+          def setUp(self):
+              if self.earlier_trouble:
+                  self.skipTest("an earlier test failed")
+
+          def test_basket_total(self):
+              self.assertEqual(cart.total([1, 2]), 3)
+
+          def test_discount(self):
+              self.assertEqual(cart.discount(100), 90)
+
+          def test_tax(self):
+              self.assertEqual(cart.tax(100), 20)
+  known:
+  - subject: '*test_discount*'
+  expect: fail
+
+failfast_known_middle:
+  source: manage.py test --failfast (Django documentation)
+  command: python3 manage.py test --failfast -v 2
+  files:
+    manage.py: |
+      import os
+      import sys
+      from django.core.management import execute_from_command_line
+
+      os.environ.setdefault("DJANGO_SETTINGS_MODULE", "settings")
+      execute_from_command_line(sys.argv)
+    settings.py: |
+      SECRET_KEY = "test"
+      INSTALLED_APPS = []
+    cart.py: |
+      def total(prices):
+          return sum(prices)
+
+      def discount(amount):
+          return amount - 5
+
+      def tax(amount):
+          return amount // 5
+
+      def shipping(amount):
+          return 0 if amount >= 50 else 4
+    test_cart.py: |
+      from django.test import SimpleTestCase
+      import cart
+
+      class CartTest(SimpleTestCase):
+          def test_basket_total(self):
+              self.assertEqual(cart.total([1, 2]), 3)
+
+          def test_discount(self):
+              self.assertEqual(cart.discount(100), 90)
+
+          def test_tax(self):
+              self.assertEqual(cart.tax(100), 20)
+  known:
+  - subject: '*test_discount*'
+  expect: pass

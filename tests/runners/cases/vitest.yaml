@@ -662,3 +662,25 @@ known_sites_of_soft_assertions:
   files: *soft_assertions
   known: [{site: 'a.test.js:2'}, {site: 'a.test.js:3'}]
   expect: pass
+
+bail_on_ci_later_bug:
+  source: 'bail: process.env.CI ? 1 : 0, found in many public vitest configurations'
+  command: node $MODULES/vitest/vitest.mjs run
+  env:
+    CI: 'true'
+  files:
+    vitest.config.mjs: |
+      export default { test: { globals: true, fileParallelism: false, bail: process.env.CI ? 1 : 0 } };
+    cart.mjs: |
+      export const total = (prices) => prices.reduce((a, b) => a + b, 0);
+      export const discount = (amount) => amount - 5;
+      export const tax = (amount) => amount / 4;
+    cart.test.mjs: |
+      import { total, discount, tax } from './cart.mjs';
+
+      test('adds prices', () => { expect(total([1, 2])).toBe(3); });
+      test('applies the discount', () => { expect(discount(100)).toBe(90); });
+      test('computes tax', () => { expect(tax(100)).toBe(20); });
+  known:
+  - subject: '*applies the discount*'
+  expect: fail

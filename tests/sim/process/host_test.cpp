@@ -241,7 +241,7 @@ TEST_CASE("the result of a masked function is 0 whenever the callback says so") 
                      .on_output = [&](int, std::string_view bytes) { traced.output += bytes; },
                      .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
                      .masked_results = {{"absent"}, {"getpid"}},
-                     .masks_result = [&](const auto&, int) { return ++calls == 2; }});
+                     .masks_result = [&](std::size_t, const auto&, int) { return ++calls == 2; }});
   std::istringstream output(traced.finish());
   int first = 0, second = 1, third = 0;
   output >> first >> second >> third;

@@ -20,6 +20,13 @@ bool ExpectedFailures::is_known_at_any_site(const std::string& check,
   });
 }
 
+bool ExpectedFailures::has_entry_for(const std::string& check) const {
+  return std::ranges::any_of(known, [&](const KnownFailure& entry) {
+    const FailurePattern& own = entry.pattern;
+    return FailurePattern{own.name, own.code, own.check}.matches(property_failure(check, {}));
+  });
+}
+
 bool DeploymentControl::has_started(const std::string& group) const {
   for (std::uint32_t id = 0; id < deployment().server_count(); ++id) {
     const bool is_member = group.empty() || deployment().group_of(id).name == group;

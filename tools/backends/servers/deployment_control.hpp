@@ -34,6 +34,8 @@ struct ExpectedFailures {
   bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
   /// Likewise, but ignores the sites of the entries that name a subject.
   bool is_known_at_any_site(const std::string& check, const protocols::ViolationKey& key) const;
+  /// Returns true if an entry may match some violation of the property `check`.
+  bool has_entry_for(const std::string& check) const;
 
   std::vector<KnownFailure> known;
   FailurePattern guarded;  ///< Empty unless the scenario is a regression.

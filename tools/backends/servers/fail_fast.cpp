@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -10,17 +11,17 @@ namespace {
 
 struct FailFastPatterns {
   LogPattern option{
-      "[ =\n]-(-?fail-?fast|test.failfast|-bail|-stop-on-failure|-gtest_fail_fast)"
+      "[ =\n]-(-?fail-?fast|-bail|-stop-on-failure)"
       "(=true|=[1-9][0-9]*)?[ \n]|"
       " -test\\.(bench|fuzz)[= ]|"  // Go omits these after a failed test.
       "test[^ /]*\\.py ([^;&|\n]* )?-[bcqv]*f[bcqv]* ([-A-Z]|$)|"
       "unittest ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b "};
   LogPattern negated_option{" --(no-fail-fast|no-bail|bail[= ](0|false)) "};
-  // These match the name of the program, a space and a variable. Go passes GOFLAGS on as arguments.
+  // These match the name of the program, a space and a variable.
   LogPattern options_variable{
       "^[^ ]*((ruby[0-9.]*|rspec|bundle|rake) (SPEC_OPTS|TESTOPTS)|"
       "(node|mocha) MOCHA_OPTIONS)="};
-  LogPattern switch_variable{"^([^ ]* GTEST_FAIL_FAST|node TAP_BAIL)=[^0]"};
+  LogPattern switch_variable{"^node TAP_BAIL=[^0]"};
   LogPattern configuration{
       "/(\\.mocharc\\.[a-z]+|\\.taprc|package\\.json|jasmine\\.[a-z]+|phpunit[^/]*|"
       "(spec|rails)_helper\\.rb|spec/support/.*|"
@@ -61,6 +62,26 @@ std::string main_script(const std::vector<std::string>& arguments) {
     if (argument.ends_with(".py")) return argument;
   }
   return "";
+}
+
+sim::process::ProgramEdits turn_off_fail_fast(const sim::process::ExecutedProgram& program) {
+  static const LogPattern option(
+      "^(--?test\\.failfast|--?gtest_fail_fast|go --?failfast)(=.*)?$|"
+      "^ctest --stop-on-failure$"),
+      in_go_flags("--?(test\\.)?failfast(=[a-z0-9]*)?");
+  sim::process::ProgramEdits edits;
+  if (is_shell_utility(program.name)) return edits;
+  for (std::size_t i = 1; i < program.arguments.size(); ++i) {
+    const std::string& argument = program.arguments[i];
+    if (option.match(argument) || option.match(program.name + ' ' + argument))
+      edits.omitted_arguments.insert(i);
+  }
+  for (const std::string& variable : program.environment) {
+    if (variable.starts_with("GTEST_FAIL_FAST=")) edits.variables.emplace_back("GTEST_FAIL_FAST=0");
+    if (variable.starts_with("GOFLAGS=") && program.name == "go")
+      edits.variables.push_back(in_go_flags.replace_all(variable, ""));
+  }
+  return edits;
 }
 
 bool is_fail_fast(const sim::process::ExecutedProgram& runner,

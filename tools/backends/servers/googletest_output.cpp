@@ -81,6 +81,24 @@ class GoogleTestReader {
 
 }  // namespace
 
+// Unlike GTEST_SKIP(), such a skip has no message, and the line of the test itself.
+bool has_googletest_stopped(const std::string& report) {
+  static const LogPattern test("<testcase .* line=\"([0-9]+)\"");
+  bool has_failed = false;
+  std::size_t later_tests = 0, omitted = 0;
+  std::string location;
+  for (const std::string& line : visible_lines(report)) {
+    if (const auto number = test.match(line)) {
+      location = ':' + *number + "&#x0A;\"";
+      later_tests += has_failed && line.find("\"notrun\"") == line.npos;
+    }
+    has_failed |= line.find("<failure ") != line.npos;
+    omitted +=
+        has_failed && line.find("<skipped ") != line.npos && line.find(location) != line.npos;
+  }
+  return omitted > 0 && omitted == later_tests;
+}
+
 void read_googletest(const std::vector<std::string>& lines, TestReport& report) {
   GoogleTestReader reader(report);
   bool is_in_ctest = false;  // It quotes some of its tests, and may interleave their lines.

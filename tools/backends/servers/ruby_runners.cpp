@@ -50,6 +50,16 @@ class SpecSuites {
 
 }  // namespace
 
+void read_test_unit(const std::vector<std::string>& lines, TestReport& report) {
+  static const LogPattern rule("^={60,}$"), heading("^(Failure|Error): (test.*\\(.*\\).*)");
+  for (std::size_t i = 1; i < lines.size(); ++i) {
+    const std::vector<std::string> parts = heading.groups(lines[i]);
+    if (parts.empty() || !rule.match(lines[i - 1])) continue;
+    const std::size_t end = parts[2].find("): ");
+    report.cases.push_back({parts[2].substr(0, end == std::string::npos ? end : end + 1)});
+  }
+}
+
 void read_minitest(std::string_view text, const TestPredicate& has_run, TestReport& report) {
   static const LogPattern heading("^ *([0-9]+\\) )?(Failure|Error|Skipped):$"),
       entry("^([^ ].*#test_.*[^:]):?$"), located("^[A-Z][^ #]*#test_.* \\[.*]:$"),

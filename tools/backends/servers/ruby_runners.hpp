@@ -13,4 +13,7 @@ namespace ordeal::tools {
 /// TestFiles::has_run.
 void read_minitest(std::string_view text, const TestPredicate& has_run, TestReport& report);
 
+/// Adds the failed tests in the output of test-unit, as "METHOD(CLASS)".
+void read_test_unit(const std::vector<std::string>& lines, TestReport& report);
+
 }  // namespace ordeal::tools

@@ -21,9 +21,9 @@ bool is_spelled_as(const std::string& title, const std::string& printed) {
 
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
-  constexpr std::string_view kKinds[] = {"begin",   "dry",   "buffer", "abort",  "done",
-                                         "end",     "crash", "mask",   "passed", "failed",
-                                         "skipped", "unrun", "error"};
+  constexpr std::string_view kKinds[] = {"begin",  "dry",    "buffer",  "abort",      "done",
+                                         "end",    "crash",  "mask",    "keep_going", "known",
+                                         "passed", "failed", "skipped", "unrun",      "error"};
   std::vector<std::string> fields = split_at(bytes, '\0');
   constexpr std::size_t kFixedFields = 5;
   fields.resize(std::max(fields.size(), kFixedFields));
@@ -59,6 +59,7 @@ void RunnerState::add(const RunnerEvent& event) {
   is_done |= event.kind == done;
   has_failed_fast |= event.kind == unrun || (event.kind == abort && has_failed());
   is_masked |= event.kind == mask;
+  keeps_going |= event.kind == keep_going;
   epilogue.clear();
   if (event.test.result != ReportedTest::Result::failed) return;
   is_masked &= event.test.name.empty();

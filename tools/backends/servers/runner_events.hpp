@@ -28,6 +28,11 @@ struct RunnerEvent {
     /// Asks whether all failures are known. If so, the runner ends as if their tests had passed, so
     /// that its hooks and its caller decide the exit code. Its output still lists them.
     mask,
+    /// Asks whether the command has known failures. If so, the runner turns fail-fast off.
+    keep_going,
+    /// Asks whether an entry names this failed test. If so, the hooks and the later tests see it
+    /// pass, so that they run as they will after the fix.
+    known,
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.
@@ -38,6 +43,8 @@ struct RunnerEvent {
   /// Returns nullopt if `bytes` is not an event.
   static std::optional<RunnerEvent> parse(std::string_view bytes);
 
+  /// Returns true for a question that changes only how the runner goes on.
+  bool is_query() const { return kind == Kind::keep_going || kind == Kind::known; }
   bool is_about_test() const { return kind >= Kind::passed; }
   /// Returns true if a runner may print its test with this name and suite; see is_printed_as().
   bool concerns(const std::string& name, const std::string& suite) const;
@@ -47,6 +54,7 @@ struct RunnerEvent {
   ReportedTest test = {};
   std::string file = {};  ///< Absolute, or relative to the runner's folder. May be empty.
   /// Equal for the tests that one definition generates, such as the rows of a table. May be empty.
+  /// In a query, "worker" stands for a process that runs the tests of its parent.
   std::string origin = {};
   /// The suites around that of `test`, unless its name shows them. Mocha joins titles with spaces.
   /// node:test lists only kRootSuite, to show that an empty suite of `test` is not an unknown one.
@@ -67,6 +75,7 @@ struct RunnerState {
   bool has_unnamed_error = false;
   bool has_crashed = false;
   bool has_failed_fast = false;  ///< A failure has kept tests from running.
+  bool keeps_going = false;      ///< It has turned fail-fast off.
   bool is_masked = false;        ///< No test has failed since the event `mask`.
   std::string epilogue = {};     ///< If `is_masked`, the output since the last event.
   std::vector<ReportedTest> failed = {};

@@ -5,7 +5,6 @@
 #include <span>
 
 #include "tools/backends/servers/runner_plugins_text.hpp"
-#include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -63,6 +62,13 @@ std::span<const RunnerPlugin> runner_plugins() {
 
 }  // namespace
 
+FileReader file_reader_of(sim::process::Host& host, int process) {
+  return [&host, process](const std::string& path) {
+    const auto running = host.find_process(process);
+    return host.read_file(std::filesystem::path(running ? running->folder : ".") / path);
+  };
+}
+
 std::vector<std::string> load_runner_plugin(sim::process::Host& host,
                                             const sim::process::ExecutedProgram& program,
                                             int process) {
@@ -70,10 +76,7 @@ std::vector<std::string> load_runner_plugin(sim::process::Host& host,
     return each.interpreter.match(program.name).has_value();
   });
   if (plugin == runner_plugins().end()) return {};
-  const auto read_file = [&](const std::string& path) {
-    const auto running = host.find_process(process);
-    return host.read_file(std::filesystem::path(running ? running->folder : ".") / path);
-  };
+  const FileReader read_file = file_reader_of(host, process);
   const std::string start = plugin->variable + '=';
   std::string own =
       plugin->default_value != nullptr ? plugin->default_value(program.arguments, read_file) : "";

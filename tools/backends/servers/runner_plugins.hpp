@@ -7,10 +7,14 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
 
-/// Serves as Command::extra_environment. If `program` is such an interpreter, writes its plugin to
+/// Returns a reader whose relative paths begin at the current folder of `process`.
+FileReader file_reader_of(sim::process::Host& host, int process);
+
+/// If `program` is such an interpreter, writes its plugin to
 /// `host` and returns the variable that loads it. Python ignores that with -E, -I or -S.
 std::vector<std::string> load_runner_plugin(sim::process::Host& host,
                                             const sim::process::ExecutedProgram& program,

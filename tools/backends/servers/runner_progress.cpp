@@ -134,8 +134,9 @@ bool RunnerProgress::is_within_test(int process) const {
 }
 
 bool RunnerProgress::on_event(RunnerEvent event, int process) {
-  has_events_ = true;
+  has_events_ |= !event.is_query();
   Process& runner = running_[process];
+  if (event.is_query() && event.origin == "worker") return !is_within_test(runner.parent);
   if (!runner.is_within_test) runner.is_within_test = is_within_test(process);
   if (*runner.is_within_test) return false;
   if (runner.folder.empty()) runner.folder = find_process_(process).folder;

@@ -40,6 +40,18 @@ bool has_unsummarized_ctest_failure(const std::vector<std::string>& lines) {
   return !pending.empty();
 }
 
+// CTest counts the tests that have ended, as in "2/3".
+bool has_ctest_stopped(const std::vector<std::string>& lines) {
+  static const LogPattern progress("^ *([0-9]+)/([0-9]+) Test +#"),
+      summary("% tests passed, [1-9]");
+  bool has_rest = false;
+  for (const std::string& line : lines) {
+    if (const auto parts = progress.groups(line); !parts.empty()) has_rest = parts[1] != parts[2];
+    if (has_rest && summary.match(line)) return true;
+  }
+  return false;
+}
+
 // Go prints the outcomes of subtests only when their test ends. Until then, the message of an
 // earlier subtest may be that of a failure.
 bool has_unsummarized_go_message(const std::vector<std::string>& lines) {
@@ -90,7 +102,7 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
     lacks_outcome = (go_failure.match(line) && seen.insert(line).second) ||
                     (lacks_outcome && !go_outcome.match(line));
   }
-  return lacks_outcome;
+  return lacks_outcome || has_ctest_stopped(lines);
 }
 
 // Sessions may run in parallel, and a filter may remove either kind of ending.
@@ -180,7 +192,8 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
       "^FAIL\t.*\\[(build|setup) failed]$");        // Go
   static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]"),
       minitest_totals(
-          "^[0-9]+ (runs|tests), [0-9]+ assertions, ([0-9]+) failures, ([0-9]+) errors");
+          "^[0-9]+ (runs|tests), [0-9]+ assertions, ([0-9]+) failures, ([0-9]+) errors($|, [0-9]+ "
+          "skips)");
   return has_final_hook_error(lines) || std::ranges::any_of(lines, [&](const std::string& line) {
            std::vector<std::string> counts = pytest_totals.groups(line);
            if (counts.empty()) counts = minitest_totals.groups(line);

@@ -325,6 +325,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_mocha_json(output.lines, report);
   read_jest(output.lines, report);
   read_minitest(text, files.has_run, report);
+  read_test_unit(output.lines, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, files.prove_results, report);
   read_ctest(output.lines, report);
@@ -349,6 +350,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     if (path.starts_with(kGoogleTestReports) && contents.find("<failure") != contents.npos &&
         has_ctest_passed(output.lines))
       continue;  // CTest has repeated that program, or has expected its failure.
+    output.has_failed_fast |=
+        path.starts_with(kGoogleTestReports) && has_googletest_stopped(contents);
     path.ends_with(".xml") ? read_junit(contents, report)
                            : read_tap(visible_lines(contents), report);
   }
@@ -367,7 +370,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   locate_assertions(output.lines, output.failed);
   output.report_files = files.reports.size();
   output.is_incomplete |= report.is_incomplete || has_unfinished_session(output.lines);
-  output.has_failed_fast = has_stopped_early(output.lines);
+  output.has_failed_fast |= has_stopped_early(output.lines);
   output.is_incomplete |= output.has_failed_fast && output.failed.empty();
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);

@@ -67,6 +67,8 @@ struct TestOutput {
   bool may_withhold_failure = false;  ///< See UnsummarizedFailures.
   /// The command has exited with 0, so it tolerates any error that is printed beside `failed`.
   bool has_succeeded = false;
+  /// A step has failed with the known tests in `failed` and with others, which a retry has passed.
+  bool has_retried_step = false;
   std::size_t report_files = 0;
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().

@@ -338,6 +338,7 @@ void TestRunner::execute(Execution& execution) {
   follow_progress(execution, command);
   follow_sources(execution, command);
   follow_passed_runners(execution, command);
+  follow_retries(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&](sim::process::ExitStatus status) {
@@ -356,8 +357,7 @@ void TestRunner::execute(Execution& execution) {
   if (execution.steps)
     note_unaffected_step(execution, execution.steps->last_writer(), execution.last_exec);
   if (execution.steps && status != nullptr)
-    execution.steps->on_main_exit(execution.first_process, *status,
-                                  execution.progress.failed_command());
+    execution.steps->on_main_exit(*status, execution.progress.failed_command());
   control_.kill(node, execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);

@@ -20,6 +20,7 @@
 #include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/passed_runners.hpp"
 #include "tools/backends/servers/phase.hpp"
+#include "tools/backends/servers/retried_steps.hpp"
 #include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
@@ -64,7 +65,6 @@ class TestRunner final : public DeploymentPhase {
     sim::process::JobId job = 0;
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
     sim::Time last_network_use = {};
-    int first_process = 0;
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
@@ -75,6 +75,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
+    RetriedSteps retried_steps = {};
     std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
@@ -120,13 +121,16 @@ class TestRunner final : public DeploymentPhase {
   void follow_steps(Execution& execution, sim::process::Command& command);
   void follow_passed_runners(Execution& execution, sim::process::Command& command);
   void mask_compiled_runners(Execution& execution, sim::process::Command& command);
-  bool may_mask(const Execution& execution, int process) const;
+  void follow_retries(Execution& execution, sim::process::Command& command);
+  bool is_listed(const Test& test, const ReportedTest& failed) const;
+  bool accepts(const Execution& execution, const RunnerEvent& event, int process) const;
   void note_missing_events(const Execution& execution);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
   static FileReader file_reader(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
+  void drop_retried_failures(const Execution& execution, TestOutput& output);
   void drop_quoted_progress(const Execution& execution, TestOutput& output) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
   TestOutput read_output_before_outage(const Execution& execution) const;
@@ -164,6 +168,7 @@ class TestRunner final : public DeploymentPhase {
   bool has_overlapped_fault_ = false;
   bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
   std::size_t namesakes_ = 1;             // Likewise; see GuardedTest::namesakes.
+  std::size_t skipped_ = 0;               // Likewise; see GuardedTest::skipped.
   bool has_left_test_file_ = false;       // Likewise; see GuardedTest::file.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.

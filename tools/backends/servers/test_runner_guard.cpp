@@ -21,6 +21,22 @@ std::string project_path(const std::string& path) {
   return path.starts_with(project) ? path.substr(project.size()) : path;
 }
 
+// See GuardedTest::skipped. The text and the events may list the same tests.
+std::size_t count_skipped(const TestScope& own, const TestOutput& output,
+                          const std::vector<RunnerEvent>& events) {
+  const ReportedTest wanted{unnumbered_name(own.name), unnumbered_name(own.suite)};
+  const auto counts = [&](const ReportedTest& test) {
+    return test.result == ReportedTest::Result::skipped &&
+           (test.name.starts_with(own.name + '/') ||
+            is_printed_as({unnumbered_name(test.name), unnumbered_name(test.suite)}, wanted));
+  };
+  const auto is_counted = [&](const RunnerEvent& event) {
+    return event.kind == RunnerEvent::Kind::skipped && counts(event.test);
+  };
+  return static_cast<std::size_t>(events.empty() ? std::ranges::count_if(output.cases, counts)
+                                                 : std::ranges::count_if(events, is_counted));
+}
+
 }  // namespace
 
 // Returns true if the scenario is a regression of one of this command's tests or targets.
@@ -72,6 +88,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   namesakes_ = observed.count_namesakes();
   if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_test.namesakes > 1))
     namesakes_ = output.count_namesakes(key, declared);
+  skipped_ = count_skipped(own, output, events);
   has_left_test_file_ =
       has_file && std::ranges::count(observed.files_of(ReportedTest::Result::passed), file) == 0;
   if (!output.has_failed(key) || namesakes_ == 0) return;
@@ -79,6 +96,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   std::optional<GuardedTest>& failed = control_.guarded_test();
   if (!failed) failed.emplace();
   failed->namesakes = std::max<std::uint64_t>(failed->namesakes, namesakes_);
+  failed->skipped = std::max<std::uint64_t>(failed->skipped, skipped_);
   if (failed->file.empty() && !files.empty()) failed->file = files.front();
 }
 
@@ -87,10 +105,16 @@ std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
   const FailureKey guarded = control_.failures().guarded.literal_key();
   const std::uint64_t needed = control_.failures().guarded_test.namesakes;
   const bool has_namesakes = needed == 1 || namesakes_ >= needed;
-  if (has_guarded_test_passed_ && has_namesakes && !has_left_test_file_) return std::nullopt;
+  const bool has_passed = has_guarded_test_passed_ && has_namesakes && !has_left_test_file_;
+  if (has_passed && skipped_ <= control_.failures().guarded_test.skipped) return std::nullopt;
   if (guarded.subject.empty())
     return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
   const std::string test = "the test \"" + guarded.subject + '"';
+  if (has_passed) {
+    return test + " has passed, but " + std::to_string(skipped_) +
+           " of its subtests or of the tests whose names differ at most in numbers are skipped. If "
+           "the assertion that failed still runs, set guards.skipped to that number";
+  }
   if (has_guarded_test_passed_ && has_namesakes) {
     return test + " has not passed in " + control_.failures().guarded_test.file +
            ", but only a test with its name. If it has moved, update guards.test_file";
@@ -127,7 +151,7 @@ void TestRunner::note_ignored_step(const Execution& execution) {
 void TestRunner::note_ambiguous_exit(const Execution& execution, ExitStatus status) {
   const FailurePattern& guarded = control_.failures().guarded;
   const std::string& name = execution.test->name;
-  if (guarded.cause.empty() || !execution.steps || execution.steps->masked_status() ||
+  if (guarded.cause.empty() || !execution.steps || execution.steps->has_masked_runner() ||
       !guarded.matches(property_failure(name, {"", exit_cause(status, execution.output).cause})))
     return;
   suspicions_.emplace(name + " has a known failure with the exit code of the guarded one",

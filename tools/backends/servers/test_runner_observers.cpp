@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/runner_plugins.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
@@ -43,22 +44,29 @@ void TestRunner::note_missing_events(const Execution& execution) {
                   "each test, as with -v");
 }
 
-// Returns true if known entries name all failed tests of the runner in `process`. Their sites, and
-// the names in its output, are compared once it has exited.
-bool TestRunner::may_mask(const Execution& execution, int process) const {
+// Returns true if a known entry names `failed`, which is from an event of the command `test`. Its
+// site, and its name in the output, are compared once the runner has exited.
+bool TestRunner::is_listed(const Test& test, const ReportedTest& failed) const {
   const ExpectedFailures& expected = control_.failures();
-  const auto is_listed = [&](const ReportedTest& test) {
-    const auto is_listed_as = [&](const ReportedTest& printed) {
-      return expected.is_known_at_any_site(execution.test->name, key_of_test(printed));
-    };
-    return is_listed_as(test) || std::ranges::any_of(expected.known, [&](const KnownFailure& each) {
-             const FailureKey key = each.pattern.literal_key();
-             const ReportedTest printed{key.subject, suite_of({"", key.cause})};
-             return is_printed_as(test, printed) && is_listed_as(printed);
-           });
+  const auto is_listed_as = [&](const ReportedTest& printed) {
+    return expected.is_known_at_any_site(test.name, key_of_test(printed));
   };
-  const std::vector<ReportedTest> failed = execution.progress.maskable_failures(process);
-  return !failed.empty() && std::ranges::all_of(failed, is_listed);
+  return is_listed_as(failed) || std::ranges::any_of(expected.known, [&](const KnownFailure& each) {
+           const FailureKey key = each.pattern.literal_key();
+           const ReportedTest printed{key.subject, suite_of({"", key.cause})};
+           return is_printed_as(failed, printed) && is_listed_as(printed);
+         });
+}
+
+// Returns false if `event` is a question whose answer is no.
+bool TestRunner::accepts(const Execution& execution, const RunnerEvent& event, int process) const {
+  using enum RunnerEvent::Kind;
+  const auto is_known = std::bind_front(&TestRunner::is_listed, this, std::cref(*execution.test));
+  if (event.kind == keep_going) return control_.failures().has_entry_for(execution.test->name);
+  if (event.kind == known) return is_known(event.test);
+  if (event.kind != mask) return true;
+  const std::vector<ReportedTest> tests = execution.progress.maskable_failures(process);
+  return !tests.empty() && std::ranges::all_of(tests, is_known);
 }
 
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
@@ -67,7 +75,13 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   if (host != nullptr) {
     execution.progress = {std::bind_front(&running_process, std::ref(*host)),
                           file_reader(*execution.test)};
-    command.extra_environment = std::bind_front(&load_runner_plugin, std::ref(*host));
+    const bool keeps_going = control_.failures().has_entry_for(execution.test->name);
+    command.edit_program = [host, keeps_going](const auto& program, int process) {
+      auto edits = keeps_going ? turn_off_fail_fast(program) : sim::process::ProgramEdits{};
+      std::ranges::copy(load_runner_plugin(*host, program, process),
+                        std::back_inserter(edits.variables));
+      return edits;
+    };
   }
   const auto note_outage = [this, &execution] {
     if (!execution.progress_before_outage && follows_server_failure(execution))
@@ -80,10 +94,10 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   command.on_channel_write = [this, note_outage, &execution](std::string_view bytes, int process) {
     note_outage();
     const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
-    if (!event || (event->kind == RunnerEvent::Kind::mask && !may_mask(execution, process)) ||
+    if (!event || !accepts(execution, *event, process) ||
         !execution.progress.on_event(*event, process))
       return false;
-    execution.passed_runners.on_event(*event, process);
+    if (!event->is_query()) execution.passed_runners.on_event(*event, process);
     return true;
   };
   command.on_network_use = [this, &execution] { execution.last_network_use = world_.now(); };
@@ -126,6 +140,17 @@ void TestRunner::follow_passed_runners(Execution& execution, sim::process::Comma
   prepend(command.on_child_exit, std::bind_front(&PassedRunners::on_child_exit, runners));
 }
 
+void TestRunner::follow_retries(Execution& execution, sim::process::Command& command) {
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  RetriedSteps* steps = &execution.retried_steps;
+  prepend(command.on_output, [steps](int, std::string_view bytes) { steps->on_output(bytes); });
+  prepend(command.on_program_start, [steps, host](const auto& program, int process, int parent) {
+    steps->on_program_start(program, process, parent, file_reader_of(*host, process));
+  });
+  prepend(command.on_file_created, std::bind_front(&RetriedSteps::on_file_created, steps));
+  prepend(command.on_child_exit, std::bind_front(&RetriedSteps::on_child_exit, steps));
+}
+
 // Sets `execution.steps` if the scenario has known failures, or guards a target of make.
 void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
   const Test& test = *execution.test;
@@ -138,23 +163,19 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   if (!has_target && expected.known.empty()) return;
   if (has_target) request_target_names(command);
   sim::process::Host& host = *sim::process::Host::of(*test.node);
-  TestSteps& steps =
-      execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
-                                                            command.arguments, command.environment},
-                              std::bind_front(&TestRunner::read_output, this, std::cref(execution)),
-                              file_reader(test), [this, &test](const protocols::ViolationKey& key) {
-                                return control_.failures().is_known(test.name, key);
-                              });
+  TestSteps& steps = execution.steps.emplace(
+      std::bind_front(&TestRunner::read_output, this, std::cref(execution)), file_reader(test),
+      [this, &test](const protocols::ViolationKey& key) {
+        return control_.failures().is_known(test.name, key);
+      },
+      expected.has_entry_for(test.name));
   prepend(command.on_output,
           [&](int, std::string_view bytes) { steps.on_output(bytes, host.last_writer()); });
-  command.on_exec = [&](const sim::process::ExecutedProgram& program) {
+  command.on_exec = [&](const sim::process::ExecutedProgram&) {
     execution.last_exec = world_.now();
     execution.failed_before_exec = read_output(execution, execution.output, {}).failed;
-    steps.on_exec(program);
   };
-  prepend(command.on_program_start, [&](const auto&, int process, int) {
-    if (execution.first_process == 0) execution.first_process = process;
-  });
+  prepend(command.on_program_start, std::bind_front(&TestSteps::on_program_start, &steps));
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
   prepend(command.on_file_read, std::bind_front(&TestSteps::on_file_read, &steps));
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
@@ -177,7 +198,7 @@ void TestRunner::mask_compiled_runners(Execution& execution, sim::process::Comma
   command.masked_results = TestSteps::compiled_results();
   command.masks_result = std::bind_front(&TestSteps::masks_result, &steps);
   command.on_main_exit = [&, next = command.on_main_exit](sim::process::ExitStatus status) {
-    next(steps.unmasked_status(execution.first_process, status));
+    next(steps.unmasked_status(steps.first_process(), status));
   };
   command.on_child_exit = [&, next = command.on_child_exit](sim::process::ChildExit child) {
     const bool has_succeeded = child.status.is_success();

@@ -214,32 +214,6 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   }
 }
 
-// Handles a command that has succeeded. Drops the failures if only runners that have passed show
-// any.
-void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& output) const {
-  if (output.failed.empty() && !output.is_incomplete) return;
-  const auto [text, reports] = execution.passed_runners.other_output();
-  const TestOutput other = read_output(execution, text, reports);
-  if (!other.failed.empty() || other.is_incomplete) return;
-  output.failed.clear();
-  output.is_incomplete = false;
-}
-
-// Handles a runner that has hung or died. Drops the failures that only its text shows.
-void TestRunner::drop_quoted_progress(const Execution& execution, TestOutput& output) const {
-  const auto [text, reports] = execution.passed_runners.other_output();
-  const TestOutput other = read_output(execution, text, reports);
-  output.has_unnamed_failure = other.has_unnamed_failure;
-  std::erase_if(output.failed, [&](const ReportedTest& printed) {
-    const auto is_its_event = [&](const RunnerEvent& each) {
-      return each.test.result == ReportedTest::Result::failed &&
-             each.concerns(printed.name, printed.suite);
-    };
-    return !has_test(other.failed, printed) &&
-           std::ranges::none_of(execution.progress.test_events(), is_its_event);
-  });
-}
-
 // Completes `output` with the facts that only the plugins of the runners have reported.
 void TestRunner::add_runner_events(const Execution& execution, TestOutput& output) const {
   const Test& test = *execution.test;
@@ -272,6 +246,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     drop_quoted_progress(execution, output);
   } else if (status && status->is_success()) {
     drop_quoted_failures(execution, output);
+    drop_retried_failures(execution, output);
   }
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
@@ -293,7 +268,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     output.has_succeeded = status->is_success();
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
-  if (status && status->is_success() && !output.masked_causes.empty()) status = ExitStatus{1};
+  if (status && status->is_success() && (!output.masked_causes.empty() || output.has_retried_step))
+    status = ExitStatus{1};
   output.is_incomplete |= ends_within_progress(execution.output, joined(test.arguments, " "));
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
@@ -341,7 +317,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
   const char* phase = test.kind == Kind::first        ? ", in the set-up"
                       : test.kind >= Kind::eventually ? ", in the final phase"
                                                       : "";
-  bool are_known = true;
+  bool are_known = true, follows_known_test = false;
   const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key,
                           const std::string& text) {
     if (failed == nullptr && follows_server_failure(execution, key)) return;
@@ -360,11 +336,18 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
            {"Let it retry, or set tests.may_fail to true and check the outcome under "
             "tests.finally."}});
     }
+    if (failed != nullptr && follows_known_test && !control_.failures().is_known(test.name, key)) {
+      sections.push_back({"If this test depends on a known one",
+                          {"A known test does not cause others to be skipped. List this test under "
+                           "known_failures too."}});
+    }
     if (failed == nullptr) std::ranges::copy(execution.diagnosis, std::back_inserter(sections));
     const char* beyond =
         failed == nullptr && !other_failures.empty() ? ", beyond its known tests" : "";
     properties_.report(test.property, key, text + phase + beyond, std::move(sections));
-    are_known = are_known && control_.failures().is_known(test.name, key);
+    const bool is_known = control_.failures().is_known(test.name, key);
+    are_known &= is_known;
+    follows_known_test |= is_known;
   };
   const auto report_all = [&](const std::vector<ExitCause>& causes) {
     for (const ExitCause& exit : causes) {

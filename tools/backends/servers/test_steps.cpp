@@ -39,12 +39,17 @@ bool is_about_failures(const std::string& line, const std::vector<ReportedTest>&
 
 }  // namespace
 
-TestSteps::TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
-                     std::function<bool(const protocols::ViolationKey&)> is_known)
-    : command_(std::move(command)),
-      read_(std::move(read)),
+TestSteps::TestSteps(Reader read, FileReader read_file,
+                     std::function<bool(const protocols::ViolationKey&)> is_known, bool has_entry)
+    : read_(std::move(read)),
       read_file_(std::move(read_file)),
-      is_known_(std::move(is_known)) {}
+      is_known_(std::move(is_known)),
+      has_entry_(has_entry) {}
+
+void TestSteps::on_program_start(const sim::process::ExecutedProgram& program, int process, int) {
+  if (first_process_ == 0) first_process_ = process;
+  if (process == first_process_) command_ = program;
+}
 
 void TestSteps::on_output(std::string_view bytes, int process) {
   append_output(processes_[process].output, bytes);
@@ -163,7 +168,7 @@ std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& p
   if (const std::optional<int> code = mask_result_check(child, process)) return code;
   if (child.status.is_success()) return std::nullopt;
   has_script_read_results_ |= process.is_script && !results_read_by(process).empty();
-  stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
+  note_fail_fast(child.program, process);
   has_make_failed_ |= is_make(child.program.name);
   has_make_stopped_ |=
       tools::has_make_stopped(child.program, process.output + process.redirected_output);
@@ -310,10 +315,7 @@ void TestSteps::add_masked_run(const TestOutput& own, const Process& process, Ex
 }
 
 void TestSteps::complete(TestOutput& output) const {
-  output.has_failed_fast |=
-      stops_at_failure_ || std::ranges::any_of(processes_, [this](const auto& each) {
-        return is_fail_fast(command_, each.second.paths_read, read_file_);
-      });
+  output.has_failed_fast |= stops_at_failure_;
   std::vector<ReportedTest> may_lack_site = unmasked_tests_;
   std::ranges::copy_if(masked_tests_, std::back_inserter(may_lack_site),
                        [](const ReportedTest& test) { return test.site.empty(); });
@@ -322,8 +324,12 @@ void TestSteps::complete(TestOutput& output) const {
       if (quoted.site.empty() && has_test({quoted}, test) && !has_test(may_lack_site, test))
         quoted.site = test.site;
     }
+    // If the runner has given a site for the test, a failure without one is a further exception.
+    const bool has_site = std::ranges::any_of(masked_tests_, [&](const ReportedTest& each) {
+      return has_test({each}, test) && !each.site.empty();
+    });
     const auto is_same = [&](const ReportedTest& each) {
-      return has_test({each}, test) && (each.site == test.site || test.site.empty());
+      return has_test({each}, test) && (each.site == test.site || (test.site.empty() && !has_site));
     };
     if (std::ranges::any_of(output.failed, is_same)) continue;
     output.failed.push_back(test);

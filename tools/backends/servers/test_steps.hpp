@@ -28,12 +28,12 @@ class TestSteps {
   /// Like read_test_output(), given the paths of the reports.
   using Reader = std::function<TestOutput(std::string_view, const std::set<std::string>& reports)>;
 
-  /// `command` is the program of the first process.
-  TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
-            std::function<bool(const protocols::ViolationKey&)> is_known);
+  /// `has_entry` is false if no key can satisfy `is_known`.
+  TestSteps(Reader read, FileReader read_file,
+            std::function<bool(const protocols::ViolationKey&)> is_known, bool has_entry = true);
 
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_exec(const sim::process::ExecutedProgram& program) { command_ = program; }
+  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_output(std::string_view bytes, int process);
   void on_redirected_output(std::string_view bytes, int process);
   void on_piped_input(std::string_view bytes, int process);
@@ -44,13 +44,13 @@ class TestSteps {
   std::optional<int> on_exit(const sim::process::ChildExit& child,
                              const std::optional<ExitCause>& target = {}, RunnerState run = {});
 
-  /// Notes the end of the command's own `process`. `run` is RunnerProgress::failed_command().
-  void on_main_exit(int process, sim::process::ExitStatus status, RunnerState run);
+  /// Notes the end of the command's own process. `run` is RunnerProgress::failed_command().
+  void on_main_exit(sim::process::ExitStatus status, RunnerState run);
 
-  /// Returns the results of whole runs of Go, GoogleTest, Catch2 and doctest.
+  /// Returns the results of Go, GoogleTest, Catch2 and doctest that a known test must not affect.
   static std::vector<sim::process::MaskedResult> compiled_results();
-  /// Returns true if `process`, in which such a `result` is a failure, reports only known tests.
-  bool masks_result(const sim::process::MaskedResult& result, int process);
+  /// Serves as Command::masks_result for those.
+  bool masks_result(std::size_t index, const std::string& receiver, int process);
   /// Notes that `process` has ended with `status`. Returns the status that it would have had
   /// without masks_result(), because `go test` and CTest discard the output of a success.
   sim::process::ExitStatus unmasked_status(int process, sim::process::ExitStatus status);
@@ -58,6 +58,7 @@ class TestSteps {
   /// Returns the failed tests that a running process has reported, unless it may have read them
   /// from another step.
   std::vector<ReportedTest> failures_of(int process) const;
+  int first_process() const { return first_process_; }
   /// Returns the id of the process that has written the latest output.
   int last_writer() const { return last_writer_; }
 
@@ -82,6 +83,8 @@ class TestSteps {
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
   /// another failure, or counts the failed tests in a way of its own.
   bool has_unexplained_exit() const { return has_unexplained_exit_; }
+  /// Returns true if the exit code or the result of a runner has been masked.
+  bool has_masked_runner() const { return masked_status_ || has_masked_result_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the causes of the failures that the known tests of `output` do not account for.
@@ -113,6 +116,8 @@ class TestSteps {
     std::string output;
   };
 
+  bool has_known_go_test(const Process& process) const;
+  void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
   bool are_known(const std::vector<ExitCause>& causes) const;
@@ -131,10 +136,12 @@ class TestSteps {
   void add_masked_run(const TestOutput& own, const Process& process,
                       sim::process::ExitStatus status);
 
-  sim::process::ExecutedProgram command_;
+  sim::process::ExecutedProgram command_;  // The current program of the first process.
+  int first_process_ = 0;
   Reader read_;
   FileReader read_file_;
   std::function<bool(const protocols::ViolationKey&)> is_known_;
+  bool has_entry_;
   std::map<int, Process> processes_;  // The running ones, by id.
   std::set<std::string> created_files_;
   int youngest_writer_ = 0;
@@ -151,6 +158,7 @@ class TestSteps {
   std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   bool has_unexplained_exit_ = false;
+  bool has_masked_result_ = false;  // In a compiled runner that has then succeeded.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
   std::vector<ReportedTest> unmasked_tests_;  // The failures of the other runners.

@@ -15,17 +15,61 @@ using sim::process::ChildExit;
 using sim::process::ExitStatus;
 using sim::process::MaskedResult;
 
-void TestSteps::on_main_exit(int id, ExitStatus status, RunnerState run) {
-  if (!run.is_masked) return;
-  processes_[id].run = std::move(run);
-  end_masked_run({.id = id, .status = status, .program = command_}, processes_[id]);
+namespace {
+
+struct CompiledResult {
+  enum class Scope : std::uint8_t {
+    run,        // The result of all tests.
+    after_run,  // A copy of that, or a later question about it.
+    go_test     // A test of Go asks about itself or a subtest.
+  };
+
+  Scope scope;
+  MaskedResult result;
+};
+
+// If TestMain returns, the generated main() of Go exits with a copy of the result.
+const std::vector<CompiledResult>& compiled_result_specs() {
+  using enum CompiledResult::Scope;
+  using enum MaskedResult::Success;
+  static const std::vector<CompiledResult> results = {
+      {run, {"testing.(*M).Run"}},
+      {after_run, {"main.main", zero, "os.Exit"}},
+      {go_test, {"testing.(*T).Run", is_true}},
+      {go_test, {"testing.(*common).Failed", is_false}},
+      {run, {"_ZN7testing8UnitTest3RunEv"}},
+      {after_run, {"_ZNK7testing8UnitTest6PassedEv", is_true}},
+      {after_run, {"_ZNK7testing8UnitTest6FailedEv", is_false}},
+      {after_run, {"_ZNK7testing8UnitTest17failed_test_countEv"}},
+      {run, {"_ZN5Catch7Session3runEv"}},
+      {run, {"_ZN7doctest7Context3runEv"}}};
+  return results;
+}
+
+}  // namespace
+
+// A script that has masked a runner only passes its options on.
+void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
+  Process& process = processes_[first_process_];
+  process.run = std::move(run);
+  if (process.run.is_masked) {
+    end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
+  } else if (!masked_status_ || !(status.is_success() || runs_steps(command_.name))) {
+    note_fail_fast(command_, process);
+  }
+}
+
+void TestSteps::note_fail_fast(const sim::process::ExecutedProgram& program,
+                               const Process& process) {
+  stops_at_failure_ |=
+      !process.run.keeps_going && is_fail_fast(program, process.paths_read, read_file_);
 }
 
 // Handles the exit of a runner that has masked its result itself.
 std::optional<int> TestSteps::end_masked_run(const ChildExit& child, const Process& process) {
   TestOutput own = read_(process.output + process.redirected_output, process.reports);
   own.add_omitted(process.run);
-  stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
+  note_fail_fast(child.program, process);
   add_masked_run(own, process, ExitStatus{1});
   if (child.status.is_success()) return std::nullopt;
   if (failed_step_ && failed_step_->exit.parent == child.id) return std::nullopt;
@@ -41,18 +85,34 @@ std::optional<int> TestSteps::end_masked_run(const ChildExit& child, const Proce
   return 0;
 }
 
-// If TestMain returns, the generated main() of Go exits with a copy of the result.
 std::vector<MaskedResult> TestSteps::compiled_results() {
-  return {{"testing.(*M).Run"},
-          {"main.main", "os.Exit"},
-          {"_ZN7testing8UnitTest3RunEv"},
-          {"_ZN5Catch7Session3runEv"},
-          {"_ZN7doctest7Context3runEv"}};
+  std::vector<MaskedResult> results;
+  for (const CompiledResult& each : compiled_result_specs()) results.push_back(each.result);
+  return results;
 }
 
-bool TestSteps::masks_result(const MaskedResult& result, int id) {
+// Go prints the outcome of a subtest only at the end of its test, so this returns true if a known
+// test or subtest has begun and has no outcome yet. Without verbose output, any may be known.
+bool TestSteps::has_known_go_test(const Process& process) const {
+  static const LogPattern start("=== RUN +([^ ]+)$"), outcome("--- [A-Z]+: ([^ ]+)");
+  const std::string text = process.output + process.redirected_output;
+  if (text.find("=== RUN ") == text.npos) return has_entry_;
+  std::set<std::string> pending;
+  for (const std::string& line : visible_lines(text)) {
+    if (const auto name = start.match(line)) pending.insert(*name);
+    if (const auto name = outcome.match(line)) pending.erase(*name);
+  }
+  return std::ranges::any_of(pending, [this](const std::string& name) {
+    return is_known_({name, "", ""});
+  });
+}
+
+bool TestSteps::masks_result(std::size_t index, const std::string& receiver, int id) {
+  using enum CompiledResult::Scope;
   Process& process = processes_[id];
-  if (!result.callee.empty()) return process.epilogue.has_value();
+  const CompiledResult::Scope scope = compiled_result_specs()[index].scope;
+  if (scope == after_run) return process.epilogue.has_value();
+  if (scope == go_test) return !receiver.starts_with("testing.") && has_known_go_test(process);
   const TestOutput own = read_(process.output + process.redirected_output, process.reports);
   process.epilogue.reset();
   if (own.explains_exit(1) && are_known(own)) process.epilogue.emplace();
@@ -62,6 +122,7 @@ bool TestSteps::masks_result(const MaskedResult& result, int id) {
 ExitStatus TestSteps::unmasked_status(int id, ExitStatus status) {
   const auto entry = processes_.find(id);
   if (entry == processes_.end() || !entry->second.epilogue) return status;
+  has_masked_result_ |= status.is_success();
   if (status.is_success()) return ExitStatus{1};
   const std::string& epilogue = *entry->second.epilogue;
   if (epilogue.empty() && status.signal == 0) {

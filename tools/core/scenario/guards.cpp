@@ -122,6 +122,9 @@ KeySet guard_keys(Scenario& scenario) {
           key("tests", as::count(guards.test.namesakes, 1, 1'000'000'000),
               "the number of tests that must have the guarded test's name, if numbers are ignored")
               .printed_if(guards.test.namesakes != 1),
+          key("skipped", as::count(guards.test.skipped, 0, 1'000'000'000),
+              "the number of such tests, and of the guarded test's subtests, that may be skipped")
+              .printed_if(guards.test.skipped != 0),
           key("test_file", as::quoted(as::text(guards.test.file)),
               "the file in which the guarded test must pass, while that file exists"),
           key("others", failure_patterns_codec(guards.others),

@@ -78,6 +78,9 @@ struct GuardedTest {
   /// The number of tests with its name, if numbers are ignored. Another of them would stand in for
   /// it if it were removed.
   std::uint64_t namesakes = 1;
+  /// The number of skipped tests with such a name, and of its skipped subtests. A further one may
+  /// hold the assertion that failed.
+  std::uint64_t skipped = 0;
   std::string file = {};  ///< Relative to the project if it is inside. Empty if it is unknown.
 };
 

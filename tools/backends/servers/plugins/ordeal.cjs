@@ -24,7 +24,7 @@ function send(...fields) {
     while (unsent.length > 0) isAccepted = tryWrite(channel, unsent.shift());
     closeSync(channel);
   } catch (error) {
-    if (fields[0] === "mask") unsent.pop(); // A later answer would come too late.
+    if (["keep_going", "known", "mask"].includes(fields[0])) unsent.pop(); // A later answer would come too late.
   }
   return isAccepted;
 }
@@ -41,6 +41,10 @@ function tryWrite(channel, event) {
 const hooks = Object.defineProperty(process, Symbol.for("ordeal"), { value: {}, configurable: true })[Symbol.for("ordeal")];
 const hooksInSource = 'process[Symbol.for("ordeal")]';
 
+const isWorker = Boolean(process.env.MOCHA_WORKER_ID || process.env.JEST_WORKER_ID);
+const ask = (kind, name = "", suite = "") => send(kind, name, suite, "", isWorker ? "worker" : "");
+hooks.keepsGoing = () => send("keep_going");
+
 // Calls `listener` with the exit code. Tests count and remove the usual listeners.
 // REQUIRES: the program has not begun, because signal-exit restores the emit() that it has seen.
 function onExit(listener) {
@@ -56,6 +60,22 @@ function patchMocha(Runner) {
   const counted = new WeakSet();
   let current = null; // The runs that tests make themselves are not reported.
   let isDry = false;
+  let keepsGoing = false;
+  const known = new Map(); // The errors of the known tests, which count as passed until the summary.
+  const newlyKnown = [];
+
+  function turnOffBail(suite) {
+    suite.bail(false);
+    suite.suites.forEach(turnOffBail);
+  }
+
+  // Until the next hook or test, a late exception in a passed test would abort the run.
+  function hideKnownFailures() {
+    for (const test of newlyKnown.splice(0)) {
+      if (test.state === "failed") known.set(test, test.err);
+      Object.assign(test, { state: "passed", err: undefined });
+    }
+  }
 
   function sendTest(kind, test) {
     const titles = typeof test.titlePath === "function" ? test.titlePath() : [test.title];
@@ -64,6 +84,7 @@ function patchMocha(Runner) {
     const suites = titles.slice(0, -1).map((_, i) => titles.slice(0, i + 1).join(" "));
     const suite = suites.pop() || rootSuite;
     send(isFurther ? "error" : kind, test.title, suite, test.file || "", test.body || "", ...suites);
+    if (kind === "failed" && test.type === "test" && keepsGoing && ask("known", test.title, suite)) newlyKnown.push(test);
   }
 
   function sendUnrun(runner) {
@@ -80,7 +101,14 @@ function patchMocha(Runner) {
       isDry = Boolean(options.dryRun);
       if (isDry) send("dry");
       if (runner.isParallelMode && runner.isParallelMode()) send("buffer");
+      keepsGoing = ask("keep_going");
+      if (keepsGoing) turnOffBail(runner.suite);
+    } else if (event === "hook" || event === "test") {
+      hideKnownFailures();
     } else if (event === "end") {
+      known.forEach((err, each) => Object.assign(each, { state: "failed", err }));
+      known.clear();
+      newlyKnown.length = 0;
       if (runner._abort) send("abort");
       if (runner.failures > 0 && runner.suite.bail()) sendUnrun(runner);
       send("done");
@@ -133,7 +161,23 @@ hooks.maskJest = ({ numFailedTests, numRuntimeErrorTestSuites, snapshot }) => {
 };
 
 function withJestMask(source) {
-  return source.replace("const anyTestFailures = ", `$& !${hooksInSource}.maskJest(aggregatedResults) && `);
+  return source
+    .replace("const anyTestFailures = ", `$& !${hooksInSource}.maskJest(aggregatedResults) && `)
+    .replace("this._globalConfig.bail !== 0", `!${hooksInSource}.keepsGoing() && $&`);
+}
+
+// A custom environment of Jest sees each known test pass.
+function hideKnownJestFailures(environment) {
+  const { handleTestEvent } = environment;
+  if (!handleTestEvent) return;
+  const nameOf = ({ name, parent }) => (parent.parent ? `${nameOf(parent)} › ${name}` : name);
+  environment.handleTestEvent = function (event, state) {
+    const { test } = event;
+    const hasFailed = test && (event.name === "test_fn_failure" || (event.name === "test_done" && test.errors.length > 0));
+    if (!hasFailed || !ask("known", nameOf(test))) return handleTestEvent.call(this, event, state);
+    const name = event.name === "test_done" ? event.name : "test_fn_success";
+    return handleTestEvent.call(this, { name, test: { ...test, errors: [] } }, state);
+  };
 }
 
 // Before version 30, the results of Jest do not show test.failing(). Returns the new exports.
@@ -143,6 +187,7 @@ function patchJestCircus(exported) {
       each.children ? failingIn(each, `${prefix}${each.name} › `) : each.failing ? [prefix + each.name] : [],
     );
   return withExport(exported, "default", async (...values) => {
+    hideKnownJestFailures(values[2]);
     const result = await exported.default(...values);
     const { global } = values[2];
     const state = Object.getOwnPropertySymbols(global).find((each) => each.description === "JEST_STATE_SYMBOL");
@@ -199,7 +244,10 @@ function awaitVitest() {
     const failure = /if \((hasFailed\(files\)|state !== "passed")(?=\)[\s{]*process\.exitCode = 1)/g;
     const noCoverage = /async reportCoverage\(.*\s*if \(this\.state\.getCountOfFailedTests\(\) > 0/;
     const unlessMasked = `$& && !${hooksInSource}.maskVitest()`;
-    const masked = `${source}`.replace(failure, unlessMasked).replace(noCoverage, unlessMasked);
+    const masked = `${source}`
+      .replace(failure, unlessMasked)
+      .replace(noCoverage, unlessMasked)
+      .replace("bail: config.bail", `bail: ${hooksInSource}.keepsGoing() ? 0 : config.bail`);
     return `${masked}\n;${hooksInSource}.patchVitest(StateManager);`;
   }
   if (Module.registerHooks) {

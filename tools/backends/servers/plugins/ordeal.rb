@@ -1,4 +1,4 @@
-# Reports the tests of RSpec and Minitest to Ordeal; see runner_events.hpp for the events.
+# Reports the tests of RSpec, Minitest and test-unit to Ordeal; see runner_events.hpp for the events.
 
 own_options = ENV["RUBYOPT"].to_s.sub(/\A-r#{Regexp.escape(__FILE__)} ?/, "")
 ENV["RUBYOPT"] = own_options.empty? ? nil : own_options
@@ -13,6 +13,7 @@ module OrdealPlugin
   @process = nil
   @has_created_test = false
   @has_failed = false
+  @keeps_going = false
 
   class << self
     attr_writer :has_created_test
@@ -23,7 +24,17 @@ module OrdealPlugin
       @reporter = reporter
       @process = PID.call
       send_event(reporter, "begin")
+      @keeps_going = send_event(reporter, "keep_going")
       true
+    end
+
+    # Returns true if the run of `reporter` must not stop at a failure.
+    def keeps_going?(reporter)
+      @keeps_going && @reporter.equal?(reporter)
+    end
+
+    def known?(name, reporter = @reporter)
+      reporter && keeps_going?(reporter) && send_event(reporter, "known") { [name] }
     end
 
     def end_run(reporter)
@@ -35,14 +46,13 @@ module OrdealPlugin
     def send_event(reporter, kind)
       return unless @reporter.equal?(reporter) && @process == PID.call
       name, path, origin = (yield if block_given?)
-      @has_failed ||= kind == "failed"
+      @has_failed ||= kind == "failed" || (kind == "error" && !!name)
       write(kind, name, "", path, origin)
     end
 
-    # Returns true if the run of `reporter`, or the one that has just ended, may count its failed
-    # tests as passed.
-    def mask?(reporter = nil)
-      @has_failed && @reporter.equal?(reporter) && @process == PID.call && write("mask")
+    # Returns true if the run that has just ended may count its failed tests as passed.
+    def mask?
+      @has_failed && !@reporter && @process == PID.call && write("mask")
     end
 
     def write(*fields)
@@ -76,10 +86,12 @@ module OrdealPlugin
     def patch(type)
       case NAME.bind(type).call
       when "RSpec::Core::Reporter" then type.prepend(RSpecReporter)
-      when "RSpec::Core::Configuration" then type.prepend(RSpecConfiguration)
+      when "RSpec::Core::Example" then type.prepend(RSpecExample)
       when "RSpec::Core::Runner" then type.prepend(RSpecRunner)
       when "Minitest::CompositeReporter" then type.prepend(MinitestReporter)
       when "Minitest::Test" then type.prepend(MinitestTest)
+      when "Test::Unit::UI::TestRunnerMediator" then type.prepend(TestUnitMediator)
+      when "Test::Unit::TestCase" then type.prepend(TestUnitCase)
       end
     end
   end
@@ -100,6 +112,13 @@ module OrdealPlugin
     def example_failed(example)
       ordeal_send("failed", example)
       super
+      return unless OrdealPlugin.known?(example.full_description, self)
+      ordeal_hidden << [failed_examples.size - 1, failed_examples.pop, example.exception]
+      ordeal_set_outcome(example, :passed, nil)
+    end
+
+    def fail_fast_limit_met?
+      !OrdealPlugin.keeps_going?(self) && super
     end
 
     def example_pending(example)
@@ -114,6 +133,10 @@ module OrdealPlugin
 
     # RSpec also calls this while an exception such as SystemExit ends the process.
     def finish
+      ordeal_hidden.reverse_each do |position, example, error|
+        failed_examples.insert(position, example)
+        ordeal_set_outcome(example, :failed, error)
+      end.clear
       return super unless $!.equal?(@ordeal_earlier_error)
       if RSpec.world.wants_to_quit
         OrdealPlugin.send_event(self, "abort")
@@ -131,30 +154,37 @@ module OrdealPlugin
         [example.full_description, metadata[:rerun_file_path], metadata[:location]]
       end
     end
-  end
 
-  # An after(:suite) hook can learn the result only from the examples.
-  module RSpecConfiguration
-    def with_suite_hooks
-      hidden = {}
-      super do
-        result = yield
-        if OrdealPlugin.mask?(reporter)
-          reporter.failed_examples.each { |example| hidden[example] = example.exception }.clear
-          hidden.each_key { |example| ordeal_set_outcome(example, :passed, nil) }
-        end
-        result
-      end
-    ensure
-      hidden.each { |example, error| ordeal_set_outcome(example, :failed, error) }
-      reporter.failed_examples.concat(hidden.keys) if hidden.any?
+    # The known examples, which count as passed until the summary.
+    def ordeal_hidden
+      @ordeal_hidden ||= []
     end
-
-    private
 
     def ordeal_set_outcome(example, status, error)
       example.instance_variable_set(:@exception, error)
       example.execution_result.status = status
+      example.execution_result.exception = error
+    end
+  end
+
+  # The hooks of a known example do not see its exception.
+  module RSpecExample
+    private
+
+    def run_after_example
+      if exception
+        assign_generated_description if defined?(::RSpec::Matchers)
+        @ordeal_error, @exception = @exception, nil if OrdealPlugin.known?(full_description, @reporter)
+      end
+      super
+    end
+
+    def finish(*)
+      if defined?(@ordeal_error)
+        later, @exception = @exception, remove_instance_variable(:@ordeal_error)
+        set_exception(later) if later
+      end
+      super
     end
   end
 
@@ -169,6 +199,23 @@ module OrdealPlugin
     def initialize(*)
       OrdealPlugin.has_created_test = true
       super
+    end
+
+    # The tear-down of a known test does not see its failures.
+    def capture_exceptions(*)
+      super
+    ensure
+      if defined?(@ordeal_failures) && failure && !skipped? && OrdealPlugin.known?("#{self.class.name}##{name}")
+        @ordeal_failures.concat(failures)
+        failures.clear
+      end
+    end
+
+    def time_it(*)
+      @ordeal_failures = []
+      super
+    ensure
+      failures.unshift(*remove_instance_variable(:@ordeal_failures))
     end
   end
 
@@ -192,7 +239,8 @@ module OrdealPlugin
       location = result.source_location if result.respond_to?(:source_location)
       ordeal_send(kind, "#{suite}##{result.name}", location)
       @ordeal_failed << result if kind == "failed" && defined?(@ordeal_failed)
-      super
+      return super unless kind == "failed" && OrdealPlugin.keeps_going?(self)
+      reporters.each { |reporter| ordeal_record(reporter, result) }
     rescue Interrupt # This is how a reporter stops the run at a failure.
       OrdealPlugin.send_event(self, "abort")
       ordeal_send_unrun(suite)
@@ -209,6 +257,12 @@ module OrdealPlugin
     end
 
     private
+
+    def ordeal_record(reporter, result)
+      reporter.record(result)
+    rescue Interrupt
+      nil
+    end
 
     # The run passes if each reporter has recorded only skipped and passed tests.
     def ordeal_mask
@@ -233,12 +287,68 @@ module OrdealPlugin
     end
   end
 
+  module TestUnitCase
+    def passed?
+      super || !!OrdealPlugin.known?(name)
+    end
+  end
+
+  module TestUnitMediator
+    def run
+      return super unless OrdealPlugin.begin_run(self)
+      ordeal_listen
+      result = super
+      OrdealPlugin.end_run(self)
+      result.define_singleton_method(:passed?) { true } if OrdealPlugin.mask?
+      result
+    end
+
+    private
+
+    def ordeal_listen
+      test = outcome = nil
+      add_listener(self.class::STARTED) { |result| ordeal_intercept_stop(result) }
+      add_listener(Test::Unit::TestCase::STARTED_OBJECT) { |started| test, outcome = started, "passed" }
+      add_listener(Test::Unit::TestResult::FAULT) do |fault|
+        if fault.is_a?(Test::Unit::Failure) || fault.is_a?(Test::Unit::Error)
+          ordeal_send(test && outcome != "failed" ? "failed" : "error", fault.test_name, test)
+          outcome = "failed"
+        elsif outcome == "passed" && !fault.is_a?(Test::Unit::Notification)
+          outcome = "skipped"
+        end
+      end
+      add_listener(Test::Unit::TestCase::FINISHED_OBJECT) do |finished|
+        ordeal_send(outcome, finished.name, finished) unless outcome == "failed"
+        test = nil
+      end
+    end
+
+    def ordeal_intercept_stop(result)
+      mediator = self
+      result.define_singleton_method(:stop) do
+        return if OrdealPlugin.keeps_going?(mediator) && !passed?
+        OrdealPlugin.send_event(mediator, "abort")
+        super()
+      end
+    end
+
+    def ordeal_send(kind, name, test)
+      OrdealPlugin.send_event(self, kind) do
+        location = test && test[:source_location]
+        location ||= test.class.instance_method(test.method_name).source_location if test
+        [name, location && location.first, location && location.join(":")]
+      end
+    end
+  end
+
   # The options -r of the command line are loaded before this file.
-  patch(RSpec::Core::Configuration) if defined?(RSpec::Core::Configuration)
+  patch(RSpec::Core::Example) if defined?(RSpec::Core::Example)
   patch(RSpec::Core::Reporter) if defined?(RSpec::Core::Reporter)
   patch(RSpec::Core::Runner) if defined?(RSpec::Core::Runner)
   patch(Minitest::CompositeReporter) if defined?(Minitest::CompositeReporter)
   patch(Minitest::Test) if defined?(Minitest::Test)
+  patch(Test::Unit::UI::TestRunnerMediator) if defined?(Test::Unit::UI::TestRunnerMediator)
+  patch(Test::Unit::TestCase) if defined?(Test::Unit::TestCase)
   TracePoint.new(:class) { |point| patch(point.self) }.enable
   first_process = PID.call
   at_exit { $! ? report_crash($!) : report_unrun_minitest if PID.call == first_process }

@@ -55,9 +55,104 @@ def report_run(run):
             report_uncaught_exception(sys.excepthook)
 
 
+class KnownPytestFailures(object):
+    """Lets each known test pass, except for the plugins that list failures."""
+
+    def __init__(self, config, reporter):
+        self.config = config
+        self.reporter = reporter
+        self.asker = "worker" if hasattr(config, "workerinput") else ""
+        self.terminal = None
+        self.is_in_test = False  # The reports of subtests are made meanwhile.
+        self.latest = None  # The failed copy of the report that is being logged.
+        self.copies = []
+        self.hidden = []  # Those that the terminal lacks for now, with their positions.
+
+    def is_needed(self):
+        return send("keep_going", origin=self.asker)
+
+    def pytest_sessionstart(self):
+        self.terminal = self.config.pluginmanager.get_plugin("terminalreporter")
+        for each in self.config.hook.pytest_runtest_logreport.get_hookimpls():
+            if each.plugin in (self.terminal, self.reporter) or type(each.plugin).__name__ == "LogXML":
+                each.function = self.with_failures(each.function)
+
+    def with_failures(self, log):
+        return lambda report: log(self.latest or report)
+
+    def pytest_runtestloop(self):
+        self.config.option.maxfail = 0
+        scheduler = self.config.pluginmanager.get_plugin("dsession")  # Of pytest-xdist.
+        if scheduler is not None:
+            scheduler.maxfail = 0
+        yield
+
+    def pytest_runtest_call(self):
+        self.is_in_test = True
+        yield
+        self.is_in_test = False
+
+    def is_known(self, item, error):
+        if error is None or self.is_in_test or item.get_closest_marker("xfail"):
+            return False
+        if any(base.__name__ in ("Skipped", "SkipTest", "XFailed") for base in error.type.__mro__):
+            return False
+        return send("known", self.config.cwd_relative_nodeid(item.nodeid), origin=self.asker)
+
+    def pytest_runtest_makereport(self, item, call):
+        errors = getattr(item, "_excinfo", None)  # Of a TestCase. The rest belong to its tear-down.
+        if call.when != "call" or not self.is_known(item, errors[0] if errors else call.excinfo):
+            yield
+            return
+        call.excinfo = errors.pop(0) if errors else call.excinfo
+        failure = sys.modules["_pytest.reports"].TestReport.from_item_and_call(item, call)
+        call.excinfo = call._result = item._excinfo = None
+        outcome = yield
+        item._excinfo = errors
+        outcome.get_result().ordeal_failure = failure._to_json()  # A worker sends it on.
+
+    def pytest_runtest_logreport(self, report):
+        if not self.asker and hasattr(report, "ordeal_failure"):
+            failure = type(report)._from_json(vars(report).pop("ordeal_failure"))
+            vars(failure).update(vars(report), outcome="failed", longrepr=failure.longrepr)
+            self.copies.append(failure)
+            self.latest = failure
+        yield
+        self.hide([self.latest] if self.latest else [])
+        self.latest = None
+
+    def pytest_sessionfinish(self):
+        yield
+        self.show()
+
+    def pytest_terminal_summary(self):
+        self.hide(self.copies)
+        yield
+        self.show()
+
+    def hide(self, reports):
+        stats = getattr(self.terminal, "stats", {})
+        for report in reports:
+            if report in stats.get("failed", ()):
+                self.hidden.append((stats["failed"].index(report), report))
+                stats["failed"].remove(report)
+                if not stats["failed"]:
+                    del stats["failed"]
+
+    def show(self):
+        while self.hidden:
+            self.terminal.stats.setdefault("failed", []).insert(*self.hidden.pop())
+
+
+for name, hook in vars(KnownPytestFailures).items():
+    if name.startswith("pytest_") and name != "pytest_sessionstart":
+        hook.pytest_impl = {"hookwrapper": True, "trylast": True}
+
+
 class PytestPlugin(object):
     def __init__(self, config):
         self.config = config
+        self.known = KnownPytestFailures(config, self)
         option = config.option
         self.is_dry = any(getattr(option, name, False) for name in ("setuponly", "setupplan"))
         self.unrun = {}  # The location of each collected test without an outcome, by its id.
@@ -98,7 +193,7 @@ class PytestPlugin(object):
     def pytest_runtestloop(self, session):
         outcome = yield
         if self.failures and outcome.excinfo is None and send("mask"):
-            session.testsfailed = max(0, session.testsfailed - self.failures)
+            session.testsfailed = max(0, session.testsfailed - self.failures + len(self.known.copies))
 
     pytest_runtestloop.pytest_impl = {"hookwrapper": True, "trylast": True}
 
@@ -120,8 +215,15 @@ def patch_pytest(module):
     def report_session(config, function):
         if running_process is not None:
             return wrap_session(config, function)
-        config.pluginmanager.register(PytestPlugin(config), "ordeal")
-        return report_run(lambda: wrap_session(config, function))
+        plugin = PytestPlugin(config)
+        config.pluginmanager.register(plugin, "ordeal")
+
+        def run():
+            if hasattr(config.hook, "pytest_report_to_serializable") and plugin.known.is_needed():
+                config.pluginmanager.register(plugin.known, "ordeal-known")
+            return wrap_session(config, function)
+
+        return report_run(run)
 
     module.wrap_session = report_session
 
@@ -177,6 +279,7 @@ class ResultObserver(object):
         self.result = result
         self.last_failed = None
         self.calls = 0
+        self.hidden = []  # The entries of known tests, each after its list and its position.
         self.methods = [
             name for name in self.KINDS if hasattr(result, name) and name not in vars(result)
         ]
@@ -184,14 +287,25 @@ class ResultObserver(object):
     def observe(self, name, method):
         def observed(test, *details, **options):
             self.calls = own_call = self.calls + 1
+            lists = [getattr(self.result, each, None) for each in ("errors", "failures")]
+            sizes = [(each, len(each)) for each in lists if isinstance(each, list)]
+            was_stopped = getattr(self.result, "shouldStop", False)
             try:
                 return method(test, *details, **options)
             finally:  # A method that has called another has changed the outcome.
                 if self.calls == own_call and (name != "addSubTest" or details[-1] is not None):
-                    is_subtest = type(test).__name__ == "_SubTest"
-                    self.send(self.KINDS[name], test.test_case if is_subtest else test)
+                    case = test.test_case if type(test).__name__ == "_SubTest" else test
+                    if self.KINDS[name] == "failed" and send("known", *describe_unittest(case)):
+                        self.result.shouldStop = was_stopped
+                        self.hide(sizes)
+                    self.send(self.KINDS[name], case)
 
         return observed
+
+    def hide(self, sizes):
+        for entries, size in sizes:
+            while len(entries) > size:
+                self.hidden.append((entries, size, entries.pop(size)))
 
     def send(self, kind, test):
         if kind != "failed":
@@ -206,9 +320,13 @@ class ResultObserver(object):
     def run(self, run_suite):
         for name in self.methods:
             vars(self.result)[name] = self.observe(name, getattr(self.result, name))
+        if send("keep_going"):
+            self.result.failfast = False
         try:
             result = run_suite(self.suite, self.result)
         finally:
+            for entries, position, entry in reversed(self.hidden):
+                entries.insert(position, entry)
             for name in self.methods:
                 vars(self.result).pop(name, None)
         if getattr(self.result, "shouldStop", False):

@@ -1,0 +1,59 @@
+// Implements the part of TestRunner that drops the failures which a command has only quoted, or has
+// retried with success.
+
+#include <algorithm>
+
+#include "tools/backends/servers/test_runner.hpp"
+
+namespace ordeal::tools {
+
+// Handles a command that has succeeded. Drops the failures if only runners that have passed show
+// any.
+void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& output) const {
+  if (output.failed.empty() && !output.is_incomplete) return;
+  const auto [text, reports] = execution.passed_runners.other_output();
+  const TestOutput other = read_output(execution, text, reports);
+  if (!other.failed.empty() || other.is_incomplete) return;
+  output.failed.clear();
+  output.is_incomplete = false;
+}
+
+// Handles a runner that has hung or died. Drops the failures that only its text shows.
+void TestRunner::drop_quoted_progress(const Execution& execution, TestOutput& output) const {
+  const auto [text, reports] = execution.passed_runners.other_output();
+  const TestOutput other = read_output(execution, text, reports);
+  output.has_unnamed_failure = other.has_unnamed_failure;
+  std::erase_if(output.failed, [&](const ReportedTest& printed) {
+    const auto is_its_event = [&](const RunnerEvent& each) {
+      return each.test.result == ReportedTest::Result::failed &&
+             each.concerns(printed.name, printed.suite);
+    };
+    return !has_test(other.failed, printed) &&
+           std::ranges::none_of(execution.progress.test_events(), is_its_event);
+  });
+}
+
+// Handles a command that has succeeded. A retry counts as if the runner had made it itself.
+void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& output) {
+  const RetriedSteps& steps = execution.retried_steps;
+  if (steps.empty() || output.failed.empty() || execution.is_truncated) return;
+  const auto [text, reports] = steps.other_output(execution.output);
+  const TestOutput other = read_output(execution, text, reports);
+  const std::vector<RunnerEvent>& events = execution.progress.test_events();
+  const auto has_passed = [&](const ReportedTest& test) {
+    const auto last = std::find_if(events.rbegin(), events.rend(), [&](const RunnerEvent& each) {
+      return each.concerns(without_teardown(test.name), test.suite);
+    });
+    if (last != events.rend()) return last->kind == RunnerEvent::Kind::passed;
+    return other.has_passed(key_of_test(test)) ||
+           (steps.are_repetitions() && !other.has_run_nothing);
+  };
+  const std::size_t count = std::erase_if(output.failed, [&](const ReportedTest& test) {
+    if (has_test(other.failed, test) || !has_passed(test)) return false;
+    caveats_.insert(execution.test->name + " has retried " + test.name + ", which then passed");
+    return true;
+  });
+  output.has_retried_step = count > 0 && are_known(*execution.test, output.failed);
+}
+
+}  // namespace ordeal::tools
