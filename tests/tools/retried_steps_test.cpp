@@ -26,7 +26,7 @@ std::string output_without_retried(const std::string& script,
   for (const ScriptStep& step : steps) {
     retried.on_program_start({step.arguments[0], step.arguments, step.environment}, ++id, 1, read);
     output += std::to_string(step.exit_code);
-    retried.on_output("?");
+    retried.on_output("?", id);
     retried.on_child_exit({.id = id, .status = {step.exit_code}, .parent = 1});
   }
   return joined(visible_lines(retried.other_output(output).text), "");

@@ -141,3 +141,14 @@ preset_stop_on_failure_later_bug:
   known:
   - subject: '*cart_discount*'
   expect: not pass
+
+known_test_with_repeat_until_fail:
+  source: a review
+  command: ctest --repeat until-fail:3
+  files:
+    CTestTestfile.cmake: |
+      add_test(a /bin/true)
+      add_test(banner /bin/false)
+  known:
+  - subject: banner
+  expect: pass

@@ -893,3 +893,73 @@ guarded_exit_fixed_beside_known_test:
       func TestBanner(t *testing.T) { t.Error("no") }
       func TestMain(m *testing.M) { os.Exit(m.Run()) }
   expect: fixed
+
+correct_test_with_its_own_testing_t:
+  source: a review
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func check(t *testing.T, a, b int){ if a!=b { t.Fail() } }
+      func TestBanner(t *testing.T){ t.Error("known") }
+      func TestCheckRejects(t *testing.T){ m := new(testing.T); check(m,1,2); if !m.Failed() { t.Error("check accepted 1 and 2") } }
+  known:
+  - subject: TestBanner
+  expect: pass
+
+wrong_test_with_its_own_testing_t:
+  source: a review
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func check(t *testing.T, a, b int){ if a==b { t.Fail() } }
+      func TestCheckAccepts(t *testing.T){ m := new(testing.T); check(m,1,1); if m.Failed() { t.Error("check rejected 1 and 1") } }
+  known:
+  - subject: SomethingElse
+  expect: fail
+
+retry_dies:
+  source: a review
+  command:
+  - sh
+  - -c
+  - for i in 1 2; do ./cart.test -test.v && break; sleep 1; done
+  files:
+    cart_test.go: |
+      package cart
+      import ("testing";"os";"log")
+      func TestMain(m *testing.M){ if os.Mkdir("/tmp/lock",0700)!=nil { log.Fatal("lock is held") }; os.Exit(m.Run()) }
+      func TestTotal(t *testing.T){ t.Error("wrong") }
+  expect: not pass
+
+retry_skips_the_test:
+  source: a review
+  command:
+  - sh
+  - -c
+  - ./cart.test -test.v || ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("testing";"os")
+      func TestOk(t *testing.T){}
+      func TestTotal(t *testing.T){ if os.Mkdir("/tmp/lock",0700)!=nil { t.Skip("busy") }; t.Error("wrong") }
+  expect: not pass
+
+failure_beside_retried_probe:
+  source: a review
+  command:
+  - sh
+  - -c
+  - ./cart.test -test.v & until sh probe.sh; do sleep 1; done; wait
+  files:
+    probe.sh: |
+      sleep 0.3; mkdir /tmp/x 2>/dev/null && exit 1; echo up
+    cart_test.go: |
+      package cart
+      import ("testing";"time")
+      func TestTotal(t *testing.T){ time.Sleep(100*time.Millisecond); t.Error("wrong") }
+  expect: not pass

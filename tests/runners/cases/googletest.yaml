@@ -116,3 +116,15 @@ fail_fast_in_code:
   known:
   - subject: '*Banner'
   expect: not pass
+
+skip_after_known_test:
+  source: a review
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      TEST(Cart, Banner) { EXPECT_EQ(1,2); }
+      TEST(Cart, Todo) { GTEST_SKIP(); }
+  known:
+  - subject: '*Banner'
+  expect: pass

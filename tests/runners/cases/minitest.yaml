@@ -1213,3 +1213,15 @@ control_screenshot_unless_passed:
   known:
   - subject: '*test_discount*'
   expect: pass
+
+tear_down_removes_variables:
+  source: a review
+  command: ruby t.rb
+  files:
+    t.rb: |
+      require "minitest/autorun"
+      class T < Minitest::Test
+        def teardown; (instance_variables - %i[@NAME @failures @assertions]).each { |v| remove_instance_variable(v) }; end
+        def test_a; @x=1; assert true; end
+      end
+  expect: pass

@@ -2208,3 +2208,48 @@ rerun_selects_nothing:
     test_other.py: |
       def test_other(): pass
   expect: inconclusive
+
+known_test_with_soft_assertions:
+  source: a review
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+      soft=[]
+      @pytest.fixture
+      def check():
+          return lambda ok,msg: ok or soft.append(msg)
+      @pytest.hookimpl(hookwrapper=True, trylast=True)
+      def pytest_runtest_makereport(item, call):
+          r=(yield).get_result()
+          if soft:
+              r.outcome="failed"; r.longrepr="\n".join(soft)+"\n"+r.longreprtext; soft.clear()
+    test_a.py: |
+      def test_known(check):
+          check(False,"FAILURE: soft")
+          assert 1==2
+      def test_ok(): pass
+  known:
+  - subject: '*test_known'
+  expect: pass
+
+hook_turns_error_into_skip:
+  source: a review
+  command: python3 -m pytest
+  files:
+    conftest.py: |
+      import pytest
+      @pytest.hookimpl(hookwrapper=True)
+      def pytest_runtest_makereport(item, call):
+          r=(yield).get_result()
+          if call.excinfo and call.excinfo.errisinstance(NotImplementedError):
+              r.outcome="skipped"; r.wasxfail="todo"
+    test_a.py: |
+      def test_known():
+          assert 1==2
+      def test_known_todo(): raise NotImplementedError
+      def test_ok(): pass
+  known:
+  - subject: '*test_known*'
+    site: test_a.py:2
+  expect: pass

@@ -342,3 +342,17 @@ sub_test_case_known_error_artifacts_hook:
   known:
   - subject: '*applies a coupon*'
   expect: pass
+
+known_test_with_long_message:
+  source: a review
+  command: ruby t.rb
+  files:
+    t.rb: |
+      require "test/unit"
+      class T < Test::Unit::TestCase
+        def test_known; assert(false, "a\nb"); end
+        def test_ok; end
+      end
+  known:
+  - subject: test_known(T)
+  expect: pass

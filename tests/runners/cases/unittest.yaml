@@ -1522,3 +1522,33 @@ failfast_known_middle:
   known:
   - subject: '*test_discount*'
   expect: pass
+
+loop_over_inputs:
+  source: a review
+  command: sh ci.sh
+  files:
+    bad: bad
+    good: good
+    ci.sh: |
+      if [ ! -f bad ]; then exit 1; fi
+      for c in bad good; do python3 -m unittest < $c; done
+    test_a.py: |
+      import unittest,sys
+      class T(unittest.TestCase):
+        def test_a(self): self.assertEqual(sys.stdin.read(), "good")
+  expect: not pass
+
+test_passes_fail_fast_option_on:
+  source: a review
+  command: python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest,subprocess,sys
+      class T(unittest.TestCase):
+        def test_known(self): self.fail()
+        def test_wrapper(self):
+          out=subprocess.check_output([sys.executable,"-c","import sys;print(sys.argv[1:])","--gtest_fail_fast"],text=True)
+          self.assertIn("fail_fast",out)
+  known:
+  - subject: test_known
+  expect: pass

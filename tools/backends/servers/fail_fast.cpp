@@ -70,7 +70,9 @@ sim::process::ProgramEdits turn_off_fail_fast(const sim::process::ExecutedProgra
       "^ctest --stop-on-failure$"),
       in_go_flags("--?(test\\.)?failfast(=[a-z0-9]*)?");
   sim::process::ProgramEdits edits;
-  if (is_shell_utility(program.name)) return edits;
+  if (is_shell_utility(program.name) ||
+      (program.name == "go" && std::ranges::count(program.arguments, "test") == 0))
+    return edits;
   for (std::size_t i = 1; i < program.arguments.size(); ++i) {
     const std::string& argument = program.arguments[i];
     if (option.match(argument) || option.match(program.name + ' ' + argument))

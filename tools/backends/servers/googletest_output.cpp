@@ -2,10 +2,12 @@
 // more complete than its XML report, which a program that exits or crashes never writes.
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -82,19 +84,26 @@ class GoogleTestReader {
 }  // namespace
 
 // Unlike GTEST_SKIP(), such a skip has no message, and the line of the test itself.
-bool has_googletest_stopped(const std::string& report) {
-  static const LogPattern test("<testcase .* line=\"([0-9]+)\"");
+bool has_googletest_stopped(const std::string& report, const FileReader& read_source) {
+  static const LogPattern test("<testcase .* file=\"([^\"]*)\" line=\"([0-9]+)\"");
   bool has_failed = false;
   std::size_t later_tests = 0, omitted = 0;
-  std::string location;
+  std::vector<std::string> declaration(3);  // The groups of `test`.
+  const auto is_omission = [&](const std::string& line) {
+    if (line.find("<skipped ") == line.npos ||
+        line.find(':' + declaration[2] + "&#x0A;\"") == line.npos)
+      return false;
+    const auto source = split_at(read_source(declaration[1]).value_or(""), '\n');
+    const std::size_t index = std::strtoull(declaration[2].c_str(), nullptr, 10) - 1;
+    return index >= source.size() || source[index].find("GTEST_SKIP") == std::string::npos;
+  };
   for (const std::string& line : visible_lines(report)) {
-    if (const auto number = test.match(line)) {
-      location = ':' + *number + "&#x0A;\"";
+    if (std::vector<std::string> parts = test.groups(line); !parts.empty()) {
+      declaration = std::move(parts);
       later_tests += has_failed && line.find("\"notrun\"") == line.npos;
     }
     has_failed |= line.find("<failure ") != line.npos;
-    omitted +=
-        has_failed && line.find("<skipped ") != line.npos && line.find(location) != line.npos;
+    omitted += has_failed && is_omission(line);
   }
   return omitted > 0 && omitted == later_tests;
 }

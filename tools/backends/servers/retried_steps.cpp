@@ -40,13 +40,16 @@ bool only_waits(const ExecutedProgram& program) {
 
 // Returns true if the script of `program`, which is an argument or a file, has a conditional step.
 bool tests_exit_status(const ExecutedProgram& program, const FileReader& read_file) {
-  static const LogPattern ignored("\\|\\| *(true|:|echo )|(^|[ \t\n])#[^\n]*"),
-      condition("\\|\\||&&[^\n]*(break|exit|return)|(^|[ \t\n;])(if|until|while) ");
+  static const LogPattern ignored(
+      "\\|\\| *(true|:|echo |exit)|(if|until|while) +(! +)?(\\[|test )|(^|[ \t\n])#[^\n]*"),
+      condition("\\|\\||&&[^\n]*(break|exit|return)|\\$\\?|(^|[ \t\n;])(if|until|while) "),
+      varying_input("[^<]< *\"?\\$");
   if (!runs_scripts(program.name) || program.arguments.empty()) return false;
   const auto script = std::find_if(program.arguments.begin() + 1, program.arguments.end(),
                                    [](const std::string& each) { return !each.starts_with('-'); });
-  return script != program.arguments.end() &&
-         condition.match(ignored.replace_all(read_file(*script).value_or(*script), " "));
+  if (script == program.arguments.end()) return false;
+  const std::string text = ignored.replace_all(read_file(*script).value_or(*script), " ");
+  return condition.match(text) && !varying_input.match(text);
 }
 
 }  // namespace
@@ -54,7 +57,8 @@ bool tests_exit_status(const ExecutedProgram& program, const FileReader& read_fi
 // A shell may replace itself with its last step.
 void RetriedSteps::on_program_start(const ExecutedProgram& program, int process, int parent,
                                     const FileReader& read_file) {
-  if (running_.try_emplace(process, Step{program, position_, 0, reports_.size()}).second) {
+  if (ExecutedProgram& first = running_[process].program; first.name.empty()) {
+    first = program;
     if (scripts_.contains(parent)) begin_step(program, scripts_[parent]);
   } else {
     begin_step(program, scripts_[process]);
@@ -78,10 +82,26 @@ void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
     retried_.push_back(step);
     return true;
   });
+  note_repetition(program, false);
+}
+
+void RetriedSteps::note_repetition(const ExecutedProgram& program, bool has_failed) {
+  for (Step& step : retried_) {
+    if (is_repetition(step.program, program)) step.has_failed_again = has_failed;
+  }
+}
+
+void RetriedSteps::on_output(std::string_view bytes, int process) {
+  running_[process].processes.insert(process);
+  if (writes_.empty() || writes_.back().first != process) writes_.emplace_back(process, 0);
+  writes_.back().second += bytes.size();
 }
 
 void RetriedSteps::on_file_created(const std::string& path, int process) {
-  if (is_report_name(path)) reports_.push_back(path);
+  if (is_report_name(path)) {
+    reports_[path] = process;
+    running_[process].processes.insert(process);
+  }
   if (!scripts_.contains(process) || path.starts_with("/dev/")) return;
   for (Step& step : scripts_[process].failed) step.is_latest = false;
 }
@@ -89,28 +109,34 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   scripts_.erase(child.id);
   auto entry = running_.extract(child.id);
-  if (!entry || !scripts_.contains(child.parent) || entry.mapped().begin == position_) return;
+  if (!entry) return;
   Step& step = entry.mapped();
-  if (child.status.is_success())
-    return scripts_[child.parent].passed.push_back(std::move(step.program));
-  step.end = position_;
-  step.last_report = reports_.size();
-  scripts_[child.parent].failed.push_back(std::move(step));
+  note_repetition(step.program, !child.status.is_success());
+  running_[child.parent].processes.insert(step.processes.begin(), step.processes.end());
+  if (step.processes.empty() || !scripts_.contains(child.parent)) return;
+  if (child.status.is_success()) {
+    scripts_[child.parent].passed.push_back(std::move(step.program));
+  } else {
+    scripts_[child.parent].failed.push_back(std::move(step));
+  }
 }
 
-bool RetriedSteps::are_repetitions() const {
-  return std::ranges::all_of(retried_, &Step::is_repeated);
+bool RetriedSteps::have_succeeded() const {
+  return std::ranges::all_of(
+      retried_, [](const Step& step) { return step.is_repeated && !step.has_failed_again; });
 }
 
 PassedRunners::Output RetriedSteps::other_output(std::string_view text) const {
-  PassedRunners::Output other{std::string(text), {}};
-  std::vector<std::string> reports = reports_;
-  for (const Step& step : retried_) {
-    other.text.replace(step.begin, step.end - step.begin, step.end - step.begin, '\n');
-    for (std::size_t i = step.first_report; i < step.last_report; ++i) reports[i].clear();
+  std::set<int> omitted;
+  for (const Step& step : retried_) omitted.insert(step.processes.begin(), step.processes.end());
+  PassedRunners::Output other;
+  for (const auto& [process, size] : writes_) {
+    other.text += omitted.contains(process) ? "\n" : text.substr(0, size);
+    text.remove_prefix(size);
   }
-  other.reports.insert(reports.begin(), reports.end());
-  other.reports.erase("");
+  for (const auto& [path, process] : reports_) {
+    if (!omitted.contains(process)) other.reports.insert(path);
+  }
   return other;
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/process/command.hpp"
@@ -23,13 +24,13 @@ class RetriedSteps {
   /// resolves paths as `process` does.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent,
                         const FileReader& read_file);
-  void on_output(std::string_view bytes) { position_ += bytes.size(); }
+  void on_output(std::string_view bytes, int process);
   void on_file_created(const std::string& path, int process);
   void on_child_exit(const sim::process::ChildExit& child);
 
   bool empty() const { return retried_.empty(); }
-  /// Returns true if each retry has had the arguments of its step.
-  bool are_repetitions() const;
+  /// Returns true if each step has been repeated with its own arguments until it has succeeded.
+  bool have_succeeded() const;
   /// Returns the output and the reports of the command, without those of the retried steps.
   /// REQUIRES: `text` is all that on_output() has received.
   PassedRunners::Output other_output(std::string_view text) const;
@@ -37,12 +38,10 @@ class RetriedSteps {
  private:
   struct Step {
     sim::process::ExecutedProgram program;  // The first of its process.
-    std::size_t begin = 0;                  // Its part of the output.
-    std::size_t end = 0;
-    std::size_t first_report = 0;  // Its part of `reports_`.
-    std::size_t last_report = 0;
-    bool is_latest = true;  // Its script has only waited since.
+    std::set<int> processes = {};  // Those of its descendants and itself that have had output.
+    bool is_latest = true;         // Its script has only waited since.
     bool is_repeated = false;
+    bool has_failed_again = false;  // In its latest repetition.
   };
   struct Script {
     bool tests_status = false;
@@ -51,10 +50,11 @@ class RetriedSteps {
   };
 
   void begin_step(const sim::process::ExecutedProgram& program, Script& script);
+  void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
-  std::size_t position_ = 0;
-  std::vector<std::string> reports_;  // In the order of their creation.
-  std::map<int, Step> running_;       // These two are by process id.
+  std::vector<std::pair<int, std::size_t>> writes_;  // The process and the size of each.
+  std::map<std::string, int> reports_;               // The process that has created each last.
+  std::map<int, Step> running_;                      // These two are by process id.
   std::map<int, Script> scripts_;
   std::vector<Step> retried_;
 };

@@ -55,7 +55,7 @@ void read_test_unit(const std::vector<std::string>& lines, TestReport& report) {
   for (std::size_t i = 1; i < lines.size(); ++i) {
     const std::vector<std::string> parts = heading.groups(lines[i]);
     if (parts.empty() || !rule.match(lines[i - 1])) continue;
-    const std::size_t end = parts[2].find("): ");
+    const std::size_t end = (parts[2] + ' ').find("): ");
     report.cases.push_back({parts[2].substr(0, end == std::string::npos ? end : end + 1)});
   }
 }

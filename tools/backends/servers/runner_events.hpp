@@ -33,6 +33,7 @@ struct RunnerEvent {
     /// Asks whether an entry names this failed test. If so, the hooks and the later tests see it
     /// pass, so that they run as they will after the fix.
     known,
+    known_error,  ///< Likewise, for a failure that has no site, because it is not an assertion.
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.
@@ -44,7 +45,7 @@ struct RunnerEvent {
   static std::optional<RunnerEvent> parse(std::string_view bytes);
 
   /// Returns true for a question that changes only how the runner goes on.
-  bool is_query() const { return kind == Kind::keep_going || kind == Kind::known; }
+  bool is_query() const { return kind >= Kind::keep_going && kind <= Kind::known_error; }
   bool is_about_test() const { return kind >= Kind::passed; }
   /// Returns true if a runner may print its test with this name and suite; see is_printed_as().
   bool concerns(const std::string& name, const std::string& suite) const;

@@ -48,6 +48,8 @@ class RunnerProgress {
   void on_main_exit(sim::process::ExitStatus status);
   /// Returns false, and ignores `event`, if a test of another runner has started `process`.
   bool on_event(RunnerEvent event, int process);
+  /// Returns true if a test of a runner has started `process`.
+  bool is_within_test(int process) const;
   /// Returns the failed tests of a running process. Returns none if its runner has also had an
   /// error outside its tests, or has stopped at a failure.
   std::vector<ReportedTest> maskable_failures(int process) const;
@@ -131,7 +133,6 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
-  bool is_within_test(int process) const;
   bool is_dry_run(const Process& runner) const;
   void count_run(const Process& runner, bool is_at_summary = false);
   void end_summary(Process& runner, std::string_view last_write);

@@ -40,14 +40,20 @@ bool has_unsummarized_ctest_failure(const std::vector<std::string>& lines) {
   return !pending.empty();
 }
 
-// CTest counts the tests that have ended, as in "2/3".
+// CTest gives the number of its tests as in "2/3", except in the repetitions of a test.
 bool has_ctest_stopped(const std::vector<std::string>& lines) {
-  static const LogPattern progress("^ *([0-9]+)/([0-9]+) Test +#"),
-      summary("% tests passed, [1-9]");
-  bool has_rest = false;
+  static const LogPattern result("^ *([0-9]+/([0-9]+) )?Test +#([0-9]+): "),
+      summary("% tests passed, ");
+  std::set<std::string> ended;
+  std::size_t total = 0;
   for (const std::string& line : lines) {
-    if (const auto parts = progress.groups(line); !parts.empty()) has_rest = parts[1] != parts[2];
-    if (has_rest && summary.match(line)) return true;
+    if (const auto parts = result.groups(line); !parts.empty()) {
+      ended.insert(parts[3]);
+      total = std::max<std::size_t>(total, std::strtoull(parts[2].c_str(), nullptr, 10));
+    } else if (summary.match(line)) {
+      if (std::exchange(ended, {}).size() < std::exchange(total, 0) && !line.starts_with("100%"))
+        return true;
+    }
   }
   return false;
 }

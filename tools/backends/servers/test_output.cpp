@@ -351,7 +351,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
         has_ctest_passed(output.lines))
       continue;  // CTest has repeated that program, or has expected its failure.
     output.has_failed_fast |=
-        path.starts_with(kGoogleTestReports) && has_googletest_stopped(contents);
+        path.starts_with(kGoogleTestReports) && has_googletest_stopped(contents, files.read);
     path.ends_with(".xml") ? read_junit(contents, report)
                            : read_tap(visible_lines(contents), report);
   }

@@ -86,7 +86,7 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the output of GoogleTest. A test has one case for each of its failed assertions.
 void read_googletest(const std::vector<std::string>& lines, TestReport& report);
 /// Returns true if the XML `report` of GoogleTest shows that fail-fast has skipped its last tests.
-bool has_googletest_stopped(const std::string& report);
+bool has_googletest_stopped(const std::string& report, const FileReader& read_source);
 /// Reads the output of CTest.
 void read_ctest(const std::vector<std::string>& lines, TestReport& report);
 /// Returns true if CTest has run, and has passed all tests each time.

@@ -45,8 +45,8 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
       return each.concerns(without_teardown(test.name), test.suite);
     });
     if (last != events.rend()) return last->kind == RunnerEvent::Kind::passed;
-    return other.has_passed(key_of_test(test)) ||
-           (steps.are_repetitions() && !other.has_run_nothing);
+    if (has_test(other.cases, test)) return other.has_passed(key_of_test(test));
+    return steps.have_succeeded() && !other.has_run_nothing;
   };
   const std::size_t count = std::erase_if(output.failed, [&](const ReportedTest& test) {
     if (has_test(other.failed, test) || !has_passed(test)) return false;

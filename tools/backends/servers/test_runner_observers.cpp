@@ -64,6 +64,8 @@ bool TestRunner::accepts(const Execution& execution, const RunnerEvent& event, i
   const auto is_known = std::bind_front(&TestRunner::is_listed, this, std::cref(*execution.test));
   if (event.kind == keep_going) return control_.failures().has_entry_for(execution.test->name);
   if (event.kind == known) return is_known(event.test);
+  if (event.kind == known_error)
+    return control_.failures().is_known(execution.test->name, key_of_test(event.test));
   if (event.kind != mask) return true;
   const std::vector<ReportedTest> tests = execution.progress.maskable_failures(process);
   return !tests.empty() && std::ranges::all_of(tests, is_known);
@@ -76,8 +78,10 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
     execution.progress = {std::bind_front(&running_process, std::ref(*host)),
                           file_reader(*execution.test)};
     const bool keeps_going = control_.failures().has_entry_for(execution.test->name);
-    command.edit_program = [host, keeps_going](const auto& program, int process) {
-      auto edits = keeps_going ? turn_off_fail_fast(program) : sim::process::ProgramEdits{};
+    command.edit_program = [host, keeps_going, &execution](const auto& program, int process) {
+      auto edits = keeps_going && !execution.progress.is_within_test(process)
+                       ? turn_off_fail_fast(program)
+                       : sim::process::ProgramEdits{};
       std::ranges::copy(load_runner_plugin(*host, program, process),
                         std::back_inserter(edits.variables));
       return edits;
@@ -143,7 +147,9 @@ void TestRunner::follow_passed_runners(Execution& execution, sim::process::Comma
 void TestRunner::follow_retries(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   RetriedSteps* steps = &execution.retried_steps;
-  prepend(command.on_output, [steps](int, std::string_view bytes) { steps->on_output(bytes); });
+  prepend(command.on_output, [steps, host](int, std::string_view bytes) {
+    steps->on_output(bytes, host != nullptr ? host->last_writer() : 0);
+  });
   prepend(command.on_program_start, [steps, host](const auto& program, int process, int parent) {
     steps->on_program_start(program, process, parent, file_reader_of(*host, process));
   });

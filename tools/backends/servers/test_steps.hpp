@@ -102,8 +102,9 @@ class TestSteps {
     std::string piped_input;
     std::set<std::string> reports;
     std::set<std::string> paths_read;
-    RunnerState run;                      // Set at its exit.
-    std::optional<std::string> epilogue;  // The output since its last run, if that is masked.
+    RunnerState run;                         // Set at its exit.
+    std::optional<std::string> epilogue;     // The output since its last run, if that is masked.
+    std::set<std::string> masked_receivers;  // The functions that have seen a known subtest pass.
     // The failures of it or its failed descendants that no test explains.
     std::vector<ExitCause> final_causes;
     bool has_children = false;

@@ -19,9 +19,10 @@ namespace {
 
 struct CompiledResult {
   enum class Scope : std::uint8_t {
-    run,        // The result of all tests.
-    after_run,  // A copy of that, or a later question about it.
-    go_test     // A test of Go asks about itself or a subtest.
+    run,           // The result of all tests.
+    after_run,     // A copy of that, or a later question about it.
+    subtest,       // Of a subtest of Go.
+    after_subtest  // The function that has run such a subtest asks whether its own test has failed.
   };
 
   Scope scope;
@@ -35,8 +36,8 @@ const std::vector<CompiledResult>& compiled_result_specs() {
   static const std::vector<CompiledResult> results = {
       {run, {"testing.(*M).Run"}},
       {after_run, {"main.main", zero, "os.Exit"}},
-      {go_test, {"testing.(*T).Run", is_true}},
-      {go_test, {"testing.(*common).Failed", is_false}},
+      {subtest, {"testing.(*T).Run", is_true}},
+      {after_subtest, {"testing.(*common).Failed", is_false}},
       {run, {"_ZN7testing8UnitTest3RunEv"}},
       {after_run, {"_ZNK7testing8UnitTest6PassedEv", is_true}},
       {after_run, {"_ZNK7testing8UnitTest6FailedEv", is_false}},
@@ -112,7 +113,12 @@ bool TestSteps::masks_result(std::size_t index, const std::string& receiver, int
   Process& process = processes_[id];
   const CompiledResult::Scope scope = compiled_result_specs()[index].scope;
   if (scope == after_run) return process.epilogue.has_value();
-  if (scope == go_test) return !receiver.starts_with("testing.") && has_known_go_test(process);
+  if (scope == after_subtest) return process.masked_receivers.contains(receiver);
+  if (scope == subtest) {
+    if (receiver.starts_with("testing.") || !has_known_go_test(process)) return false;
+    process.masked_receivers.insert(receiver);
+    return true;
+  }
   const TestOutput own = read_(process.output + process.redirected_output, process.reports);
   process.epilogue.reset();
   if (own.explains_exit(1) && are_known(own)) process.epilogue.emplace();

@@ -114,6 +114,7 @@ function patchMocha(Runner) {
       send("done");
       if (runner.failures > 0 && send("mask")) runner.failures = 0;
     } else if (event === "fail") {
+      if (known.has(test)) test.err = known.get(test); // The reporter adds the further error to it.
       sendTest("failed", test);
     } else if (!isDry && (event === "pass" || event === "pending")) {
       sendTest(event === "pass" ? "passed" : "skipped", test);

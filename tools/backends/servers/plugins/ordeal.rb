@@ -9,6 +9,8 @@ module OrdealPlugin
   PID = Process.method(:pid)
   NAME = Module.instance_method(:name)
 
+  HIDDEN_FAILURES = {}.compare_by_identity # Of each running test of Minitest.
+
   @reporter = nil
   @process = nil
   @has_created_test = false
@@ -179,6 +181,10 @@ module OrdealPlugin
       super
     end
 
+    def mocks_need_verification?
+      !defined?(@ordeal_error) && super
+    end
+
     def finish(*)
       if defined?(@ordeal_error)
         later, @exception = @exception, remove_instance_variable(:@ordeal_error)
@@ -205,17 +211,22 @@ module OrdealPlugin
     def capture_exceptions(*)
       super
     ensure
-      if defined?(@ordeal_failures) && failure && !skipped? && OrdealPlugin.known?("#{self.class.name}##{name}")
-        @ordeal_failures.concat(failures)
+      hidden = HIDDEN_FAILURES[self]
+      if hidden && failure && !skipped? && OrdealPlugin.known?("#{self.class.name}##{name}")
+        hidden.concat(failures)
         failures.clear
       end
     end
 
     def time_it(*)
-      @ordeal_failures = []
-      super
-    ensure
-      failures.unshift(*remove_instance_variable(:@ordeal_failures))
+      return super if HIDDEN_FAILURES.key?(self)
+      hidden = HIDDEN_FAILURES[self] = []
+      begin
+        super
+      ensure
+        HIDDEN_FAILURES.delete(self)
+        failures.unshift(*hidden) if hidden.any?
+      end
     end
   end
 
@@ -334,7 +345,7 @@ module OrdealPlugin
 
     def ordeal_send(kind, name, test)
       OrdealPlugin.send_event(self, kind) do
-        location = test && test[:source_location]
+        location = test.class.attributes(test.method_name).to_h[:source_location] if test
         location ||= test.class.instance_method(test.method_name).source_location if test
         [name, location && location.first, location && location.join(":")]
       end

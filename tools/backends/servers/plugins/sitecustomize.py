@@ -66,6 +66,7 @@ class KnownPytestFailures(object):
         self.is_in_test = False  # The reports of subtests are made meanwhile.
         self.latest = None  # The failed copy of the report that is being logged.
         self.copies = []
+        self.uncounted = 0  # The number of those that the session has seen pass.
         self.hidden = []  # Those that the terminal lacks for now, with their positions.
 
     def is_needed(self):
@@ -95,9 +96,11 @@ class KnownPytestFailures(object):
     def is_known(self, item, error):
         if error is None or self.is_in_test or item.get_closest_marker("xfail"):
             return False
-        if any(base.__name__ in ("Skipped", "SkipTest", "XFailed") for base in error.type.__mro__):
+        types = set(base.__name__ for base in error.type.__mro__)
+        if types & set(["Skipped", "SkipTest", "XFailed"]):
             return False
-        return send("known", self.config.cwd_relative_nodeid(item.nodeid), origin=self.asker)
+        kind = "known" if types & set(["AssertionError", "Failed"]) else "known_error"
+        return send(kind, self.config.cwd_relative_nodeid(item.nodeid), origin=self.asker)
 
     def pytest_runtest_makereport(self, item, call):
         errors = getattr(item, "_excinfo", None)  # Of a TestCase. The rest belong to its tear-down.
@@ -115,6 +118,9 @@ class KnownPytestFailures(object):
         if not self.asker and hasattr(report, "ordeal_failure"):
             failure = type(report)._from_json(vars(report).pop("ordeal_failure"))
             vars(failure).update(vars(report), outcome="failed", longrepr=failure.longrepr)
+            if report.failed:  # A plugin has added soft assertions.
+                failure.sections = report.sections + [("Further failures", report.longreprtext)]
+            self.uncounted += not report.failed
             self.copies.append(failure)
             self.latest = failure
         yield
@@ -193,7 +199,7 @@ class PytestPlugin(object):
     def pytest_runtestloop(self, session):
         outcome = yield
         if self.failures and outcome.excinfo is None and send("mask"):
-            session.testsfailed = max(0, session.testsfailed - self.failures + len(self.known.copies))
+            session.testsfailed = max(0, session.testsfailed - self.failures + self.known.uncounted)
 
     pytest_runtestloop.pytest_impl = {"hookwrapper": True, "trylast": True}
 
