@@ -859,7 +859,7 @@ subtests_after_known_subtest:
 
 subtests_after_known_subtest_without_list:
   source: as above
-  command: . / c a r t . t e s t
+  command: ./cart.test
   env:
     BUG: '1'
   files: *shared_files_1

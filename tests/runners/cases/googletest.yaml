@@ -102,7 +102,7 @@ main_asks_for_failures:
 
 fail_fast_in_code:
   source: a review
-  command: . / c a r t _ t e s t
+  command: ./cart_test
   files:
     cart_test.cc: |
       #include <gtest/gtest.h>

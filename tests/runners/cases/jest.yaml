@@ -907,3 +907,12 @@ environment_skips_after_known_test:
   known:
   - subject: '*banner'
   expect: fail
+
+bail_option_beside_known_test:
+  source: the manual of Jest
+  command: node $MODULES/jest/bin/jest.js --bail
+  files:
+    package.json: "{}"
+    cart.test.js: test("banner", () => expect(1).toBe(2));
+  known: [{subject: banner}]
+  expect: pass

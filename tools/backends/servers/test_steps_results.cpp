@@ -60,8 +60,12 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   }
 }
 
+// A fork that has failed to start a program has the arguments of its parent, but no output.
 void TestSteps::note_fail_fast(const sim::process::ExecutedProgram& program,
                                const Process& process) {
+  if (process.output.empty() && process.redirected_output.empty() && process.reports.empty() &&
+      !process.has_children)
+    return;
   stops_at_failure_ |=
       !process.run.keeps_going && is_fail_fast(program, process.paths_read, read_file_);
 }

@@ -418,7 +418,7 @@ Module.prototype._compile = function (source, file, ...rest) {
     patchMocha(this.exports.Runner || this.exports);
   } else if (/\/@jest\/test-result\/build\/index\.js$/.test(file)) {
     this.exports = patchJest(this.exports);
-  } else if (/\/jest-circus\/build\/legacy-code-todo-rewrite\/jestAdapter\.js$/.test(file) && this.exports.default) {
+  } else if (/\/jest-circus\/build\/(legacy-code-todo-rewrite\/jestAdapter|runner)\.js$/.test(file) && this.exports.default) {
     this.exports = patchJestCircus(this.exports);
   }
   return result;
