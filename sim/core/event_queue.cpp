@@ -75,7 +75,7 @@ bool EventQueue::cancel(EventHandle handle) {
   release(handle.slot);
   // Must come last: releasing the event's resources may cancel or push other events.
   cancelled.type->discard(cancelled);
-  if (entries_ > 2 * live_ + 256) sweep();
+  if (entries_ - instant_.size() > 2 * live_ + 256) sweep();
   return true;
 }
 
@@ -127,6 +127,10 @@ bool EventQueue::pop(Time& when, Event& taken) {
       std::pop_heap(instant_.begin(), instant_.end(), later);
       entry = instant_.back().entry;
       instant_.pop_back();
+      if (instant_.size() == 1 && instant_.front().rank == kLastRank) {
+        near_.push_back(instant_.front().entry);
+        instant_.clear();
+      }
     } else if (!near_.empty()) {
       entry = near_.back();
       if (near_.size() > 1 && near_[near_.size() - 2].when == entry.when) {
@@ -187,13 +191,7 @@ void EventQueue::advance_to_next_bucket() {
   base_ = static_cast<std::int64_t>(start);
   if (level == 0 || bucket.size() <= kNearFill) {
     near_end_ = start + (std::uint64_t{1} << shift);
-    near_.assign(bucket.begin(), bucket.end());
-    // These events fire next.
-    for (const Entry& entry : near_) __builtin_prefetch(&event(entry.slot));
-    if (level > 0) {
-      std::sort(near_.begin(), near_.end(),
-                [](const Entry& a, const Entry& b) { return a.when > b.when; });
-    }
+    sort_into_near(bucket);
   } else {
     near_end_ = start;
     for (const Entry& entry : bucket) insert_radix(entry);  // Always to a lower level.
@@ -201,10 +199,24 @@ void EventQueue::advance_to_next_bucket() {
   bucket.clear();  // Keeps its capacity for reuse.
 }
 
+// Simultaneous entries keep their order. They are rare enough to try the faster sort first.
+void EventQueue::sort_into_near(const std::vector<Entry>& bucket) {
+  const auto order = [](const Entry& a, const Entry& b) { return is_later(a, b); };
+  const auto are_tied = [](const Entry& a, const Entry& b) { return a.when == b.when; };
+  near_.assign(bucket.begin(), bucket.end());
+  // These events fire next.
+  for (const Entry& entry : near_) __builtin_prefetch(&event(entry.slot));
+  std::sort(near_.begin(), near_.end(), order);
+  if (std::adjacent_find(near_.begin(), near_.end(), are_tied) == near_.end()) return;
+  near_.assign(bucket.begin(), bucket.end());
+  std::stable_sort(near_.begin(), near_.end(), order);
+}
+
 void EventQueue::drop_dead(std::vector<Entry>& entries) {
   entries_ -= std::erase_if(entries, [this](const Entry& entry) { return !is_live(entry); });
 }
 
+// Leaves instant_ alone, because its size affects the order of ties.
 void EventQueue::sweep() {
   drop_dead(near_);
   for (std::size_t level = 0; level < kLevels; ++level) {
@@ -212,9 +224,6 @@ void EventQueue::sweep() {
       drop_dead(buckets_[level][static_cast<std::size_t>(std::countr_zero(left))]);
     }
   }
-  entries_ -=
-      std::erase_if(instant_, [this](const Ranked& ranked) { return !is_live(ranked.entry); });
-  std::make_heap(instant_.begin(), instant_.end(), later);
 }
 
 }  // namespace ordeal::sim

@@ -10,7 +10,12 @@
 // Simultaneous events are ordered by rank, which is a named decision (see decision.hpp), rather
 // than by insertion order. Otherwise their interleaving would be an accident of the code. Ranks are
 // computed only when two events are due at the same time.
+//
+// In a run without randomness, most ranks are equal. Of such events, the one pushed last comes
+// first, except that an event pushed during its own instant follows those that are still due. That
+// order must not depend on the layout of the queue, or pausing a run would change it.
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -77,6 +82,9 @@ struct EventHandle {
 /// ones.
 class EventQueue {
  public:
+  /// The rank of an event that ends its instant, and does not affect the order of the others.
+  static constexpr std::uint64_t kLastRank = ~std::uint64_t{0};
+
   explicit EventQueue(Kernel& kernel) : kernel_(kernel) {}
   EventQueue(const EventQueue&) = delete;
   EventQueue& operator=(const EventQueue&) = delete;
@@ -151,9 +159,10 @@ class EventQueue {
   };
   struct Ranked {
     std::uint64_t rank;
-    std::uint64_t arrival;  // Breaks the rare ties between equal ranks.
+    std::uint64_t arrival;  // Breaks the ties between equal ranks.
     Entry entry;
   };
+  static bool is_later(const Entry& a, const Entry& b) { return a.when > b.when; }
   static bool later(const Ranked& a, const Ranked& b) {
     return a.rank != b.rank ? a.rank > b.rank : a.arrival > b.arrival;
   }
@@ -175,6 +184,7 @@ class EventQueue {
   void insert_radix(const Entry& entry);
   void rank_nearest_instant();
   void advance_to_next_bucket();
+  void sort_into_near(const std::vector<Entry>& bucket);
   void take(const Entry& entry, Time& when, Event& taken);
   std::uint32_t take_free_slot() {
     return std::exchange(free_slot_, static_cast<std::uint32_t>(event(free_slot_).number));
@@ -222,11 +232,9 @@ template <class Change>
 void EventQueue::retime(const Change& change) {
   std::vector<Entry> all;
   const auto collect = [&](const Entry& entry) {
-    if (!is_live(entry)) return;
-    Entry moved = entry;
-    moved.when = change(event(entry.slot), Time{Duration{entry.when}}).time_since_epoch().count();
-    all.push_back(moved);
+    if (is_live(entry)) all.push_back(entry);
   };
+  std::sort(instant_.begin(), instant_.end(), later);
   for (const Ranked& ranked : instant_) collect(ranked.entry);
   instant_.clear();
   for (const Entry& entry : near_) collect(entry);
@@ -240,7 +248,11 @@ void EventQueue::retime(const Change& change) {
   }
   levels_used_ = 0;
   entries_ = 0;
-  for (const Entry& entry : all) insert(entry);
+  std::stable_sort(all.begin(), all.end(), is_later);
+  for (Entry& entry : all) {
+    entry.when = change(event(entry.slot), Time{Duration{entry.when}}).time_since_epoch().count();
+    insert(entry);
+  }
 }
 
 }  // namespace ordeal::sim

@@ -81,7 +81,7 @@ const EventType kWaitEnd = {
 
 // End of run_until
 const EventType kHorizon = {[](Kernel& kernel, Event&) { kernel.reach_horizon(); }, discard_nothing,
-                            [](Kernel&, const Event&) { return ~std::uint64_t{0}; }};
+                            [](Kernel&, const Event&) { return EventQueue::kLastRank; }};
 
 #ifdef __x86_64__
 // Sets all sticky floating-point exception flags in MXCSR for its lifetime. jump_fcontext restores

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 #include <malloc.h>
 
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -323,6 +324,38 @@ TEST_CASE("destroying the queue discards each pending event once") {
     }
   }
   CHECK(discarded == 1000);
+}
+
+// Returns the order of events with equal ranks, many of them simultaneous. If `stride` is not 0, an
+// event of the last rank is due at each of its multiples.
+std::vector<std::uint64_t> order_of_ties(std::uint64_t seed, std::int64_t stride) {
+  Queue queue;
+  TestRng rng(seed);
+  std::map<std::uint64_t, std::uint64_t> ordinals;  // Of the other events, by their numbers.
+  const auto push = [&](std::int64_t now) {
+    queue.push(now + 1'000 * static_cast<std::int64_t>(rng.below(3) * rng.below(20)), 0);
+    ordinals.emplace(queue.pushed, ordinals.size());
+  };
+  for (int i = 0; i < 60; ++i) push(0);
+  if (stride != 0) queue.push(stride, EventQueue::kLastRank);
+  std::vector<std::uint64_t> order;
+  std::int64_t now = 0;
+  for (std::uint64_t number = 0; order.size() < 2'000 && queue.pop(now, number);) {
+    if (!ordinals.contains(number)) {
+      queue.push(now + stride, EventQueue::kLastRank);
+      continue;
+    }
+    order.push_back(ordinals.at(number));
+    push(now);
+  }
+  return order;
+}
+
+TEST_CASE("the order of events with equal ranks does not depend on where a run is paused") {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    for (const std::int64_t stride : {700, 3'000, 64'000})
+      CHECK(order_of_ties(seed, stride) == order_of_ties(seed, 0));
+  }
 }
 
 }  // namespace
