@@ -93,6 +93,7 @@ void WorkloadDriver::serve(Process& process) {
   while (true) {
     // Counted per node, so that workloads which move on to new keys do so in all processes.
     process.request_count = pool.started++;
+    await_start_up(process);
     perform(process, next_operation(process));
     if (backlog_.empty() || process.is_suspended) break;
     take_request(process);

@@ -88,7 +88,7 @@ class OngoingRun::Run {
     if (!has_setup) arm_faults();
     trunk_->extend();
     for (const sim::NodeId node : cluster_.all_nodes()) world_.start(node);
-    if (workload_) workload_->start();
+    if (workload_) workload_->start([this] { return trunk_->is_starting_up(); });
     if (script_ && !has_setup) script_->start();
   }
 

@@ -20,6 +20,8 @@ class Trunk {
   /// Returns the next time that may be the branch point, or kEndOfTime if the run is not on its
   /// trunk.
   sim::Time next_test() const { return next_test_; }
+  /// Returns true while the run is in a start-up that it shares with other seeds.
+  bool is_starting_up() const { return next_test_ != sim::kEndOfTime && !scenario_.branch.at; }
   /// Begins to follow the trunk, or goes on to the next test. Does nothing without a trunk.
   void extend();
   /// Changes to the run's own seed now, unless that has happened.

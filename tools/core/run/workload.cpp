@@ -124,7 +124,8 @@ void WorkloadDriver::set_suspended(std::size_t client, bool holds) {
   start_waiting_requests();
 }
 
-void WorkloadDriver::start() {
+void WorkloadDriver::start(std::function<bool()> is_starting_up) {
+  is_starting_up_ = std::move(is_starting_up);
   is_set_up_ = !generator_->setup_operation(1);
   for (std::size_t client = 0; client < client_count(); ++client) {
     Process& process = processes_[client];
@@ -187,6 +188,7 @@ void WorkloadDriver::run(std::size_t client) {
   for (int instant_operations = 0; instant_operations < kInstantOperationsMax;) {
     const sim::Time began = world_.now();
     pace(process);
+    await_start_up(process);
     while (must_hold_new_operations()) process.machine->sleep(std::chrono::milliseconds(10));
     while ((process.busy || process.is_suspended) && !is_stopping_) {  // in use by the script
       process.machine->sleep(std::chrono::milliseconds(1));
@@ -213,6 +215,10 @@ void WorkloadDriver::pace(Process& process) {
   }
   process.machine->sleep(least +
                          process.machine->draw("pause", sim::Distribution::uniform({}, spread)));
+}
+
+void WorkloadDriver::await_start_up(Process& process) {
+  while (is_starting_up_() && !is_stopping_) process.machine->sleep(std::chrono::milliseconds(10));
 }
 
 Operation WorkloadDriver::next_operation(Process& process) {

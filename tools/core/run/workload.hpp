@@ -82,8 +82,9 @@ class WorkloadDriver {
   WorkloadDriver(const WorkloadDriver&) = delete;
   WorkloadDriver& operator=(const WorkloadDriver&) = delete;
 
-  /// Starts every process.
-  void start();
+  /// Starts every process. No operation is drawn while `is_starting_up` returns true, because all
+  /// seeds of a trunk would begin with the same ones.
+  void start(std::function<bool()> is_starting_up = [] { return false; });
   /// Returns true if the faults let no update succeed, so that the history would say nothing, and a
   /// longer workload has not yet made up for that.
   bool needs_more_updates() const;
@@ -220,6 +221,7 @@ class WorkloadDriver {
   bool must_hold_new_operations();
   bool must_preserve_data() const;
   void pace(Process& process);
+  void await_start_up(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,
                          const protocols::Outcome& outcome);
@@ -252,6 +254,7 @@ class WorkloadDriver {
   UpdateCounts updates_;
   std::vector<ClientWait> waits_;
   int setup_attempts_ = 0;
+  std::function<bool()> is_starting_up_;
   bool is_set_up_ = false;
   bool is_stopping_ = false;
   bool is_backing_off_ = false;
