@@ -90,6 +90,7 @@ void CampaignState::read_failure(const fs::path& file) {
     if (json.at("shard") != shard_.number && json.at("shards") == shard_.count) return;
     earlier_[json.at("seed")] = json.at("failures").get<Descriptions>();
     failed_seeds_.push_back(json.at("seed"));
+    if (json.value("runaway", false)) runaway_seeds_.insert(failed_seeds_.back());
   } catch (const Json::exception&) {
     session_.warn("cannot read the earlier failure " + file.string());
   }
@@ -126,6 +127,7 @@ void CampaignState::update_failures(const RunRecord& record) {
   const Json json = {{"seed", record.seed},
                      {"shard", shard_.number},
                      {"shards", shard_.count},
+                     {"runaway", record.key.code == kRunawayCode},
                      {"failures", kept}};
   session_.warn_if_failed(write_file_atomically(file, compact_json(json) + '\n'));
 }

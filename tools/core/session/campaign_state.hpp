@@ -26,6 +26,8 @@ class CampaignState {
 
   /// Returns the seeds that failed earlier and must be run again, in ascending order.
   const std::vector<std::uint64_t>& failed_seeds() const { return failed_seeds_; }
+  /// Returns those of them that did not end.
+  const std::set<std::uint64_t>& runaway_seeds() const { return runaway_seeds_; }
   /// Stores the outcome of the next seed at once. Reports each earlier failure that it has lost.
   /// REQUIRES: the record has not been added to the session yet.
   void add(const RunRecord& record);
@@ -42,6 +44,7 @@ class CampaignState {
   std::filesystem::path folder_;
   Descriptor position_;
   std::vector<std::uint64_t> failed_seeds_;
+  std::set<std::uint64_t> runaway_seeds_;
   std::map<std::uint64_t, Descriptions> earlier_;  // by seed
   std::set<std::pair<FailureKey, decltype(RunFailure::needs)>> stored_keys_;
   bool was_repeated_ = false;  // the previous seed

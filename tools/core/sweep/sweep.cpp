@@ -67,6 +67,7 @@ class WorkerPool {
     while (true) {
       assign_seeds();
       collect_records();
+      give_up_earlier_runaways();
       const bool goes_on = seeds_.tick(finished_);
       if (!deliver_records()) return SweepEnd::enough;
       if (all_given_ && taken_ == given_) return SweepEnd::all;
@@ -196,6 +197,21 @@ class WorkerPool {
     ++finished_;
     const std::uint64_t seed = record.seed;
     early_.emplace(seed, std::move(record));
+  }
+
+  void give_up_earlier_runaways() {
+    if (!seeds_.runaway || !seeds_.until) return;
+    for (Worker& worker : workers_) {
+      if (worker.pending().empty() || !seeds_.earlier_runaways.contains(worker.pending()[0]) ||
+          worker.running_time() <
+              std::max<sim::Duration>(*seeds_.until - Clock::now(), std::chrono::seconds(1)))
+        continue;
+      const std::vector<std::uint64_t> lost = worker.pending();
+      keep(seeds_.runaway(lost[0], worker.running_time()));
+      worker.terminate();
+      start_worker(worker, false);
+      for (std::size_t i = 1; i < lost.size(); ++i) worker.assign(lost[i]);
+    }
   }
 
   // Without a finished seed to compare with, only the time limit shows that a seed takes too long.

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -49,6 +50,9 @@ struct SweepOptions {
   /// for seconds, and for ten times as long as the average seed. All finished seeds are then
   /// delivered, even if that leaves gaps, as they are at the Watchdog's time limit.
   std::function<RunRecord(std::uint64_t seed, sim::Duration time)> runaway;
+  /// The seeds of `earlier` that were runaways. With `runaway` and `until`, each gets only half of
+  /// the time, so that the sweep reaches new seeds.
+  std::set<std::uint64_t> earlier_runaways = {};
   /// Receives the records in seed order. Returns false to stop the sweep.
   std::function<bool(RunRecord&& record)> take;
   /// Called at least ten times per second with the number of finished seeds. Returns false to stop
