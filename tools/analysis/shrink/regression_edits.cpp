@@ -171,10 +171,11 @@ class EditedReplay {
     if (!taken_.empty() || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
   }
 
-  // Takes the fewest operator keys that remove the obstruction, if any do.
+  // Takes the fewest operator keys that remove the obstruction, if any do. If some keys have been
+  // taken, any other may belong with them, as `after` does with a new service.
   void take_operator_keys() {
     Keys added = untaken(applicable_);
-    std::erase_if(added, std::not_fn(is_operator_key));
+    if (taken_.empty()) std::erase_if(added, std::not_fn(is_operator_key));
     const auto suffice = [&](const Keys& keys) {
       const std::optional<Scenario> edited = edits_.apply(keys);
       if (!edited || keys == taken_ || has_recurred(result_)) return false;

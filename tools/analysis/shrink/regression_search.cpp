@@ -151,6 +151,7 @@ class RegressionSearch {
     if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(regression_, wide_))
       search_at_drawn_times();
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
+    if (!near_.failing && !wide_.failing) search_with_more_work();
     if (!near_.failing && !wide_.failing) search_whole_tests();
     if (!near_.failing && !wide_.failing) search_other_properties();
     if (!near_.failing && !wide_.failing) search_new_draws();
@@ -193,6 +194,21 @@ class RegressionSearch {
              found.seeds >= std::max<std::uint64_t>(seeds, 4);
     };
     return observe(family, first, search_budget(regression_, 2), is_enough, true);
+  }
+
+  // An edit may have raised a threshold of a program, such as the size of its log before a
+  // compaction, so that the original scenario only just reaches it. Each run costs about four of
+  // the original. A recurrence cannot fail the regression, because the program may have a limit.
+  void search_with_more_work() {
+    const Scenario* original = guards_.original.get();
+    if (original == nullptr || !original->traits().runs_processes || original->clients.count == 0 ||
+        original->branch.at || original->workload.arrivals || original->each_fault ||
+        has_performance_limit(*original) || wide_.passed == 0)
+      return;
+    if (search_in(with_more_work, wide_.seeds / 8).recurrences > 0)
+      doubt_ =
+          "it recurs with four times as many operations; increase workload.rate or time.run in "
+          "guards.original";
   }
 
   // The guarded test may now run after the faults. A recurrence cannot fail the regression, because

@@ -212,6 +212,19 @@ Scenario in_fault_model(const Scenario& regression, std::uint64_t k) {
              : run;
 }
 
+Scenario with_more_work(const Scenario& regression, std::uint64_t k) {
+  constexpr int kFactor = 4;
+  Scenario run = in_unvaried_original(regression, k);
+  auto& workload = run.workload;
+  if (workload.operations_max) *workload.operations_max *= kFactor;
+  if (run.faults.empty() && (k % 2 == 0 || workload.operations_per_minute == 0)) {
+    run.run_time *= kFactor;
+  } else {
+    workload.operations_per_minute *= kFactor;
+  }
+  return run;
+}
+
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
   Scenario original = in_original(regression, 0);
   const std::uint64_t first = original.seeds.first;
