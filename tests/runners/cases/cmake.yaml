@@ -152,3 +152,11 @@ known_test_with_repeat_until_fail:
   known:
   - subject: banner
   expect: pass
+
+in_wrong_folder:
+  source: a fresh tester
+  command: ctest
+  files:
+    CMakeLists.txt: |
+      project(cart NONE)
+  expect: broken

@@ -963,3 +963,56 @@ failure_beside_retried_probe:
       import ("testing";"time")
       func TestTotal(t *testing.T){ time.Sleep(100*time.Millisecond); t.Error("wrong") }
   expect: not pass
+
+namesake_in_other_package:
+  source: a fresh tester
+  command: go test -vet=off ./...
+  env:
+    BUG: '1'
+  files: &site_files_1
+    go.mod: |
+      module m
+      go 1.19
+    a/a_test.go: |
+      package a
+      import "testing"
+      func TestNew(t *testing.T) { t.Fatal("known") }
+    b/b_test.go: |
+      package b
+      import ("os"; "testing")
+      func TestNew(t *testing.T) { if os.Getenv("BUG") != "" { t.Fatal("lost") } }
+  known:
+  - subject: TestNew
+    site: a_test.go:*
+  expect: fail
+
+passing_namesake_in_other_package:
+  source: as above
+  command:
+  - sh
+  - -c
+  - go test -vet=off ./...
+  files: *site_files_1
+  known:
+  - subject: TestNew
+    site: a_test.go:3
+  expect: pass
+
+site_in_json:
+  source: as above
+  command: go test -vet=off -json ./...
+  files: *site_files_1
+  known:
+  - subject: TestNew
+    site: a_test.go:3
+  expect: pass
+
+binary_skips_all_tests:
+  source: a fresh tester
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestTotal(t *testing.T) { t.Skip("no database") }
+  expect: broken

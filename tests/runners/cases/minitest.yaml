@@ -1225,3 +1225,39 @@ tear_down_removes_variables:
         def test_a; @x=1; assert true; end
       end
   expect: pass
+
+tear_down_fails_after_known_site:
+  source: a fresh tester
+  command: ruby a_test.rb
+  env:
+    BUG: '1'
+  files: &site_files_1
+    a_test.rb: |
+      require "minitest/autorun"
+      class T < Minitest::Test
+        def teardown; raise "a leaked lock" if ENV["BUG"]; end
+        def test_a; assert_equal 0, 1; end
+      end
+  known:
+  - subject: T#test_a
+    site: a_test.rb:4
+  expect: fail
+
+known_site:
+  source: as above
+  command: ruby a_test.rb
+  files: *site_files_1
+  known:
+  - subject: T#test_a
+    site: a_test.rb:4
+  expect: pass
+
+rake_task_without_files:
+  source: a fresh tester
+  command: rake test
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new
+    test/a_test.rb: raise "not loaded"
+  expect: broken

@@ -1256,3 +1256,80 @@ rake_only_failures_flaky_real_bug:
         it("computes tax") { expect(Cart.tax(100)).to eq(20) }
       end
   expect: fail
+
+namesake_in_other_file:
+  source: a fresh tester
+  command: rspec
+  files:
+    spec/a_spec.rb: RSpec.describe("User") { it("is valid") { expect(1).to eq 0 } }
+    spec/b_spec.rb: RSpec.describe("User") { it("is valid") { expect(2).to eq 0 } }
+  known:
+  - subject: User is valid
+    site: a_spec.rb:1
+  expect: fail
+
+hook_fails_after_known_site:
+  source: a fresh tester
+  command: rspec
+  env:
+    BUG: '1'
+  files: &site_files_1
+    spec/a_spec.rb: |
+      RSpec.describe "User" do
+        after { raise "a leaked lock" if ENV["BUG"] }
+        it("is valid") { expect(1).to eq 0 }
+      end
+  known:
+  - subject: User is valid
+    site: a_spec.rb:3
+  expect: fail
+
+known_site:
+  source: as above
+  command: rspec
+  files: *site_files_1
+  known:
+  - subject: User is valid
+    site: a_spec.rb:3
+  expect: pass
+
+aggregated_failure_after_known_site:
+  source: a fresh tester
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe "User" do
+        it "is valid", :aggregate_failures do
+          expect(1).to eq 0
+          expect(2).to eq 0
+        end
+      end
+  known:
+  - subject: User is valid
+    site: a_spec.rb:3
+  expect: fail
+
+known_aggregated_site:
+  source: as above
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      RSpec.describe "User" do
+        it "is valid", :aggregate_failures do
+          expect(1).to eq 0
+          expect(2).to eq 2
+        end
+      end
+  known:
+  - subject: User is valid
+    site: a_spec.rb:3
+  expect: pass
+
+file_without_autorun:
+  source: a fresh tester
+  command: ruby spec/a_spec.rb
+  files:
+    spec/a_spec.rb: |
+      require "rspec"
+      RSpec.describe("User") { it("is valid") { expect(1).to eq 0 } }
+  expect: broken

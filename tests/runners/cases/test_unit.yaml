@@ -356,3 +356,17 @@ known_test_with_long_message:
   known:
   - subject: test_known(T)
   expect: pass
+
+known_site:
+  source: a fresh tester
+  command: ruby a_test.rb
+  files:
+    a_test.rb: |
+      require "test/unit"
+      class T < Test::Unit::TestCase
+        def test_a; assert_equal 0, 1; end
+      end
+  known:
+  - subject: test_a(T)
+    site: a_test.rb:3
+  expect: pass

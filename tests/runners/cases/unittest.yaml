@@ -1552,3 +1552,31 @@ test_passes_fail_fast_option_on:
   known:
   - subject: test_known
   expect: pass
+
+make_target_is_a_folder:
+  source: a fresh tester
+  command: make test
+  files:
+    Makefile: "test:\n\tpython3 -m unittest discover test\n"
+    test/test_a.py: raise AssertionError
+  expect: broken
+
+script_without_main:
+  source: a fresh tester
+  command: python3 test_a.py
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_a(self): self.fail()
+  expect: broken
+
+only_a_coroutine:
+  source: a fresh tester
+  command: python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          async def test_a(self): self.fail()
+  expect: broken

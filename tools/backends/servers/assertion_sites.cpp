@@ -134,12 +134,29 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   }
   std::vector<ReportedTest> located;
   for (const ReportedTest& test : failed) {
-    const Lines sites = test.details.empty() ? assertion_sites(test.name, sections[&test])
-                                             : Lines{assertion_site(split_at(test.details, '\n'))};
+    const Lines sites = !test.site.empty() ? Lines{test.site}
+                        : test.details.empty()
+                            ? assertion_sites(test.name, sections[&test])
+                            : Lines{assertion_site(split_at(test.details, '\n'))};
     for (const std::string& site : sites) {
       located.push_back(test);
       located.back().site = site + (site.empty() || test.subtest.empty() ? "" : " ") + test.subtest;
     }
+  }
+  failed = std::move(located);
+}
+
+void add_reported_sites(std::span<const RunnerEvent> events, std::vector<ReportedTest>& failed) {
+  std::vector<ReportedTest> located;
+  for (const ReportedTest& test : failed) {
+    Lines sites;
+    for (const RunnerEvent& event : events) {
+      if (test.site.empty() && event.concerns(test.name, test.suite) &&
+          !contains(sites, event.origin))
+        sites.push_back(event.origin);
+    }
+    for (const std::string& site : sites.empty() ? Lines{test.site} : sites)
+      located.emplace_back(test).site = site;
   }
   failed = std::move(located);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
+#include <map>
 #include <set>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -57,35 +58,71 @@ bool reports_failure(const std::string& source, std::size_t line_number, const L
   return false;
 }
 
-}  // namespace
+struct GoMessage {
+  std::string test;
+  std::size_t run;  // The number of earlier tests with that name that have failed.
+  std::string file;
+  std::string line;
+};
 
 // A message follows the line that begins or continues its test, or is indented below its outcome.
-void add_failed_go_parents(const std::vector<std::string>& lines, const SourceReader& read_sources,
-                           TestReport& report) {
+std::vector<GoMessage> go_messages(const Lines& lines) {
   static const LogPattern heading("^( *)(=== (RUN|CONT|NAME) |--- [A-Z]+:) +([^ ]+)"),
       message("^(    ( *))([^ ]+\\.go):([0-9]+): "),
       event("^\\{.*\"Test\":\"([^\"]+)\",\"Output\":\"(.*)\"}$");
-  std::vector<std::string> owners;  // By the depth of indentation.
-  std::set<std::string> seen;
+  std::vector<GoMessage> messages, owners;  // The latter are by the depth of indentation.
+  std::map<std::string, std::size_t> failures;
   for (const std::string& line : lines) {
-    if (const std::vector<std::string> parts = heading.groups(line); !parts.empty()) {
+    const Lines json = line.starts_with('{') ? event.groups(line) : Lines();
+    const std::string& text = json.empty() ? line : json[2];
+    if (const Lines parts = heading.groups(text); !parts.empty()) {
+      const std::string name = json.empty() ? parts[4] : without_json_escapes(json[1]);
       owners.resize(parts[1].size() / 4);
-      owners.push_back(parts[4]);
+      owners.push_back({name, failures[name], "", ""});
+      failures[name] += parts[2] == "--- FAIL:";
     }
-    if (line.find(".go:") == line.npos) continue;
-    const std::vector<std::string> json = event.groups(line);
-    const std::vector<std::string> parts = message.groups(json.empty() ? line : json[2]);
-    if (parts.empty() || (json.empty() && parts[2].size() / 4 >= owners.size())) continue;
-    const ReportedTest test{json.empty() ? owners[parts[2].size() / 4]
-                                         : without_json_escapes(json[1])};
+    const Lines parts = text.find(".go:") != text.npos ? message.groups(text) : Lines();
+    if (parts.empty()) continue;
+    if (!json.empty()) {
+      const std::string name = without_json_escapes(json[1]);
+      messages.push_back({name, failures[name], parts[3], parts[4]});
+    } else if (const std::size_t depth = parts[2].size() / 4; depth < owners.size()) {
+      messages.push_back({owners[depth].test, owners[depth].run, parts[3], parts[4]});
+    }
+  }
+  return messages;
+}
+
+}  // namespace
+
+void locate_go_failures(const std::vector<std::string>& lines, TestReport& report) {
+  if (std::ranges::count(report.cases, ReportedTest::Result::failed, &ReportedTest::result) == 0)
+    return;
+  std::map<std::pair<std::string, std::size_t>, std::string> sites;
+  for (const GoMessage& message : go_messages(lines))
+    sites[{message.test, message.run}] =
+        message.file.substr(message.file.rfind('/') + 1) + ':' + message.line;
+  std::map<std::string, std::size_t> failures;
+  for (ReportedTest& test : report.cases) {
+    if (test.result != ReportedTest::Result::failed) continue;
+    if (const auto site = sites.find({test.name, failures[test.name]++}); site != sites.end())
+      test.site = site->second;
+  }
+}
+
+void add_failed_go_parents(const std::vector<std::string>& lines, const SourceReader& read_sources,
+                           TestReport& report) {
+  std::set<std::string> seen;
+  for (const GoMessage& message : go_messages(lines)) {
+    const ReportedTest test{.name = message.test, .site = message.file + ':' + message.line};
     const auto is_failed_subtest = [&](const ReportedTest& each) {
       return each.result == ReportedTest::Result::failed && each.name.starts_with(test.name + '/');
     };
-    if (!seen.insert(test.name + parts[0]).second || has_test(report.cases, test) ||
+    if (!seen.insert(test.name + test.site).second || has_test(report.cases, test) ||
         std::ranges::none_of(report.cases, is_failed_subtest))
       continue;
     // Packages may have files with the same name.
-    std::vector<std::string> sources = read_sources(parts[3]);
+    std::vector<std::string> sources = read_sources(message.file);
     const auto is_foreign = [&](const std::string& source) {
       return source.find("func " + test.name.substr(0, test.name.find('/')) + '(') == source.npos;
     };
@@ -93,7 +130,7 @@ void add_failed_go_parents(const std::vector<std::string>& lines, const SourceRe
     Lines helpers = sources;
     std::ranges::copy(read_sources(""), std::back_inserter(helpers));
     const auto has_failure = [&](const std::string& source) {
-      return reports_failure(source, std::strtoull(parts[4].c_str(), nullptr, 10), helpers);
+      return reports_failure(source, std::strtoull(message.line.c_str(), nullptr, 10), helpers);
     };
     if (std::ranges::any_of(sources, has_failure)) report.cases.push_back(test);
   }

@@ -1,6 +1,7 @@
 #pragma once
-// A test of Go fails if a subtest does, and its output is the same for t.Log() and t.Error(). Only
-// the source of a message shows whether such a test also has a failure of its own.
+// Reads the messages of the tests of Go. A test fails if a subtest does, and its output is the same
+// for t.Log() and t.Error(). Only the source of a message shows whether such a test also has a
+// failure of its own.
 
 #include <functional>
 #include <string>
@@ -13,6 +14,10 @@ namespace ordeal::tools {
 /// Returns the contents of the files that may be meant by a name without folders, or of all test
 /// files if it is empty.
 using SourceReader = std::function<std::vector<std::string>(const std::string& name)>;
+
+/// Sets the site of each failed test to the location of its last message, which distinguishes
+/// tests with one name in several packages. REQUIRES: `report` has the result of read_go_tests().
+void locate_go_failures(const std::vector<std::string>& lines, TestReport& report);
 
 /// Adds the tests with a failed subtest whose own messages come from a call such as t.Error(), an
 /// assertion, or a helper that does more than log.

@@ -34,6 +34,9 @@ struct RunnerEvent {
     /// pass, so that they run as they will after the fix.
     known,
     known_error,  ///< Likewise, for a failure that has no site, because it is not an assertion.
+    /// A failure of this test is at the site in `origin`, which is empty for an exception other
+    /// than an assertion. Only the runners of Ruby send it; the others print their sites.
+    site,
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.

@@ -57,6 +57,7 @@ class RunnerProgress {
   /// Returns the events about tests. Their files are absolute, or relative to the FileReader's
   /// folder.
   const std::vector<RunnerEvent>& test_events() const { return test_events_; }
+  const std::vector<RunnerEvent>& site_events() const { return site_events_; }
 
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
@@ -150,6 +151,7 @@ class RunnerProgress {
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ProveResult> prove_results_;
   std::vector<RunnerEvent> test_events_;
+  std::vector<RunnerEvent> site_events_;
   std::vector<ReportedTest> final_failures_;
   RunnerState failed_command_;
   RunnerState failed_step_;

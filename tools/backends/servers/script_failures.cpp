@@ -156,6 +156,14 @@ std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders fol
   return causes;
 }
 
+bool is_idle_make(const std::vector<std::string>& lines) {
+  static const LogPattern idle("^g?make: (.* is up to date|Nothing to be done for .*)\\.$"),
+      notice("^g?make: ((Entering|Leaving) directory |[Ww]arning: )");
+  return has_match(lines, idle) && std::ranges::all_of(lines, [](const std::string& line) {
+           return idle.match(line) || notice.match(line);
+         });
+}
+
 bool is_make(const std::string& name) {
   const std::filesystem::path file = std::filesystem::path(name).filename();
   return file == "make" || file == "gmake";

@@ -44,6 +44,9 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
 /// other targets may not have run.
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output);
 
+/// Returns true if `lines` are all the output of a `make` that has had nothing to do.
+bool is_idle_make(const std::vector<std::string>& lines);
+
 /// Returns true if `name`, a file name or a path, is that of GNU Make.
 bool is_make(const std::string& name);
 

@@ -104,7 +104,8 @@ void prepend_options(const std::string& name, const std::string& options,
   command.environment.push_back(name + '=' + options);
 }
 
-void request_test_report(sim::process::Command& command, std::size_t number) {
+void request_test_report(sim::process::Command& command, std::size_t number,
+                         const FileReader& read_file) {
   const std::string line = '/' + joined(command.arguments, "\n") + '\n';
   const auto has = [&](const char* part) { return line.find(part) != line.npos; };
   if ((has("/pytest\n") || has("\npytest\n")) && !has("junit"))
@@ -112,6 +113,10 @@ void request_test_report(sim::process::Command& command, std::size_t number) {
                     std::string("--junitxml=") + kPytestReports + std::to_string(number) + ".xml",
                     command);
   if (has("/go\ntest\n")) prepend_options("GOFLAGS", "-v -count=1", command);
+  if (const std::string& program = command.arguments.front();
+      program.ends_with(".test") && !has("-test.v") &&
+      read_file(program).value_or("").find("test.paniconexit0") != std::string::npos)
+    command.arguments.insert(command.arguments.begin() + 1, "-test.v");
   const auto is_gtest_output = [](auto& variable) { return variable.starts_with("GTEST_OUTPUT="); };
   if (std::ranges::none_of(command.environment, is_gtest_output))  // Each process adds a file.
     command.environment.push_back(std::string("GTEST_OUTPUT=xml:") + kGoogleTestReports +

@@ -9,6 +9,7 @@
 #include "sim/process/host.hpp"
 #include "sim/world.hpp"
 #include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
 
@@ -43,7 +44,8 @@ void prepend_options(const std::string& name, const std::string& options,
 
 /// Makes GoogleTest, and a direct call of pytest or `go test`, report the result of each test.
 /// `number` distinguishes the commands that may run at the same time.
-void request_test_report(sim::process::Command& command, std::size_t number);
+void request_test_report(sim::process::Command& command, std::size_t number,
+                         const FileReader& read_file);
 
 /// Returns the commands of the plan's template. If its folder holds several, or alternatives such
 /// as two `first_` commands, the seed decides. Fails the run if there is no command, or a file that

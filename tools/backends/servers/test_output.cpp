@@ -44,7 +44,8 @@ struct OutputPatterns {
       "|FAILED$|[0-9] failing$"};
   // A runner that has passed no test reports one of these, and nothing that `some_tests` matches.
   LogPattern no_tests{
-      "^ *0 passing|^No tests (found|were found|executed|ran)|^.doctest. test cases: +0 |^test "
+      "^ *0 passing|^No tests (found|were found|executed|ran)|^No test configuration file found|"
+      "^.doctest. test cases: +0 |^test "
       "result: ok\\. 0 passed|^Result: "
       "NOTESTS|"
       "^(=+ )?(no tests ran|[0-9]+ (skipped|deselected)).* in [0-9]|^ *Tests:? +[0-9]+ skipped|"
@@ -110,7 +111,8 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
     } else if (count > 0 && line.starts_with("OK")) {
       // A skipped class or subtest counts as skipped, but not as found.
       const std::string skips = patterns.unittest_skips.match(line).value_or("0");
-      if (std::strtoull(skips.c_str(), nullptr, 10) < count || has(patterns.unittest_pass))
+      if (!files.has_only_skips &&
+          (std::strtoull(skips.c_str(), nullptr, 10) < count || has(patterns.unittest_pass)))
         return false;
       is_empty = true;
     }
@@ -331,6 +333,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_ctest(output.lines, report);
   read_googletest(output.lines, report);
   read_go_tests(output.lines, report);
+  locate_go_failures(output.lines, report);
   if (files.read_sources) add_failed_go_parents(output.lines, files.read_sources, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;
@@ -368,6 +371,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     report.cases.push_back(test);
   }
   locate_assertions(output.lines, output.failed);
+  add_reported_sites(files.site_events, output.failed);
   output.report_files = files.reports.size();
   output.is_incomplete |= report.is_incomplete || has_unfinished_session(output.lines);
   output.has_failed_fast |= has_stopped_early(output.lines);

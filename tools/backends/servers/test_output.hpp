@@ -85,6 +85,7 @@ struct TestFiles {
   SourceReader read_sources = {};  ///< See TestSources::read_all().
   bool has_only_skips = false;     ///< There are events about tests, and each is a skip.
   std::span<const ProveResult> prove_results = {};
+  std::span<const RunnerEvent> site_events = {};
 };
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.

@@ -339,7 +339,7 @@ void TestRunner::execute(Execution& execution) {
   follow_sources(execution, command);
   follow_passed_runners(execution, command);
   follow_retries(execution, command);
-  request_test_report(command, execution.test->number);
+  request_test_report(command, execution.test->number, file_reader(*execution.test));
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&](sim::process::ExitStatus status) {
     execution.progress.on_main_exit(status);

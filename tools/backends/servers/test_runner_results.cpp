@@ -84,7 +84,8 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
                         has_run,
                         std::bind_front(&TestSources::read_all, &sources),
                         !events.empty() && std::ranges::all_of(events, is_skip),
-                        execution.progress.prove_results()};
+                        execution.progress.prove_results(),
+                        execution.progress.site_events()};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;
@@ -234,6 +235,7 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
        contacts_.is_active(test.node->id(), *execution.dry_run_ended + sim::Duration{1}));
   if (progress.has_only_dry_runs() && output.failed.empty())
     output.has_run_nothing = !has_other_purpose;
+  output.has_run_nothing |= test.kind != Kind::first && is_idle_make(output.lines);
   output.has_run_nothing &= std::ranges::count(progress.test_events(), RunnerEvent::Kind::passed,
                                                &RunnerEvent::kind) == 0;
 }

@@ -15,6 +15,7 @@
 
 #include "tools/core/session/run_session.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
 
@@ -24,10 +25,11 @@ class CampaignState {
   /// nothing, now or later, unless they are the seeds of the day.
   CampaignState(RunSession& session, const ValidatedScenario& validated, SeedChoice& seeds);
 
-  /// Returns the seeds that failed earlier and must be run again, in ascending order.
-  const std::vector<std::uint64_t>& failed_seeds() const { return failed_seeds_; }
-  /// Returns those of them that did not end.
-  const std::set<std::uint64_t>& runaway_seeds() const { return runaway_seeds_; }
+  /// Sets the seeds of `sweep` that failed earlier and must be run again, in ascending order.
+  void add_earlier_seeds(SweepOptions& sweep) const {
+    sweep.earlier = failed_seeds_;
+    sweep.earlier_runaways = runaway_seeds_;
+  }
   /// Stores the outcome of the next seed at once. Reports each earlier failure that it has lost.
   /// REQUIRES: the record has not been added to the session yet.
   void add(const RunRecord& record);

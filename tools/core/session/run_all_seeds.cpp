@@ -72,8 +72,7 @@ class SweepRunner {
     SweepOptions many;
     many.first = seeds_.range.first;
     many.last = seeds_.range.last;
-    many.earlier = campaign_.failed_seeds();
-    many.earlier_runaways = campaign_.runaway_seeds();
+    campaign_.add_earlier_seeds(many);
     many.stride = seeds_.stride;
     many.block_size = seeds_.block_size;
     if (uses_snapshots()) many.group_size = kSeedsPerTrunk;

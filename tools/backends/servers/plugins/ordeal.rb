@@ -9,6 +9,7 @@ module OrdealPlugin
   PID = Process.method(:pid)
   NAME = Module.instance_method(:name)
 
+  IS_EMPTY_RAKE_TASK = $0.end_with?("/rake_test_loader.rb") && ARGV.all? { |each| each.start_with?("-") }
   HIDDEN_FAILURES = {}.compare_by_identity # Of each running test of Minitest.
 
   @reporter = nil
@@ -33,6 +34,12 @@ module OrdealPlugin
     # Returns true if the run of `reporter` must not stop at a failure.
     def keeps_going?(reporter)
       @keeps_going && @reporter.equal?(reporter)
+    end
+
+    # `backtrace` is that of a failed assertion, or nil for any other exception.
+    def send_site(reporter, name, backtrace)
+      frame = backtrace.to_a.find { |each| each !~ %r{/(gems|lib/ruby|vendor_ruby)/|\A<internal:} }
+      send_event(reporter, "site") { [name, nil, frame.to_s[%r{[^/:]+:\d+}]] }
     end
 
     def known?(name, reporter = @reporter)
@@ -75,14 +82,21 @@ module OrdealPlugin
       write("crash") if @has_failed && !is_exit
     end
 
-    # Minitest runs nothing if no file requires minitest/autorun.
-    def report_unrun_minitest
-      return if @process || @has_created_test || !defined?(Minitest::Test) || autorun?
-      types = Minitest::Runnable.runnables
-      return if types.none? { |type| type.public_instance_methods.grep(/^test_/).any? }
+    # Minitest and RSpec run nothing if no file requires their autorun, and Rake may find no file.
+    def report_unrun_tests
+      return if @process || !(has_unrun_minitest? || has_unrun_rspec? || IS_EMPTY_RAKE_TASK)
       begin_run(self)
       send_event(self, "dry")
       end_run(self)
+    end
+
+    def has_unrun_minitest?
+      return false if @has_created_test || !defined?(Minitest::Test) || autorun?
+      Minitest::Runnable.runnables.any? { |type| type.public_instance_methods.grep(/^test_/).any? }
+    end
+
+    def has_unrun_rspec?
+      $0.end_with?("_spec.rb") && defined?(RSpec.world) && RSpec.world.example_groups.any?
     end
 
     def patch(type)
@@ -113,6 +127,7 @@ module OrdealPlugin
 
     def example_failed(example)
       ordeal_send("failed", example)
+      ordeal_send_sites(example.full_description, example.exception)
       super
       return unless OrdealPlugin.known?(example.full_description, self)
       ordeal_hidden << [failed_examples.size - 1, failed_examples.pop, example.exception]
@@ -155,6 +170,12 @@ module OrdealPlugin
         metadata = example.metadata
         [example.full_description, metadata[:rerun_file_path], metadata[:location]]
       end
+    end
+
+    def ordeal_send_sites(name, error)
+      return error.all_exceptions.each { |each| ordeal_send_sites(name, each) } if error.respond_to?(:all_exceptions)
+      is_assertion = NAME.bind(error.class).call =~ /ExpectationNotMetError|MockExpectationError|Minitest::Assertion/
+      OrdealPlugin.send_site(self, name, is_assertion && error.backtrace)
     end
 
     # The known examples, which count as passed until the summary.
@@ -249,6 +270,9 @@ module OrdealPlugin
       kind = result.skipped? ? "skipped" : result.passed? ? "passed" : "failed"
       location = result.source_location if result.respond_to?(:source_location)
       ordeal_send(kind, "#{suite}##{result.name}", location)
+      (kind == "failed" ? result.failures : []).each do |each|
+        OrdealPlugin.send_site(self, "#{suite}##{result.name}", (each.backtrace unless each.is_a?(Minitest::UnexpectedError)))
+      end
       @ordeal_failed << result if kind == "failed" && defined?(@ordeal_failed)
       return super unless kind == "failed" && OrdealPlugin.keeps_going?(self)
       reporters.each { |reporter| ordeal_record(reporter, result) }
@@ -323,6 +347,7 @@ module OrdealPlugin
       add_listener(Test::Unit::TestResult::FAULT) do |fault|
         if fault.is_a?(Test::Unit::Failure) || fault.is_a?(Test::Unit::Error)
           ordeal_send(test && outcome != "failed" ? "failed" : "error", fault.test_name, test)
+          OrdealPlugin.send_site(self, fault.test_name, (fault.location if fault.is_a?(Test::Unit::Failure)))
           outcome = "failed"
         elsif outcome == "passed" && !fault.is_a?(Test::Unit::Notification)
           outcome = "skipped"
@@ -362,5 +387,5 @@ module OrdealPlugin
   patch(Test::Unit::TestCase) if defined?(Test::Unit::TestCase)
   TracePoint.new(:class) { |point| patch(point.self) }.enable
   first_process = PID.call
-  at_exit { $! ? report_crash($!) : report_unrun_minitest if PID.call == first_process }
+  at_exit { $! ? report_crash($!) : report_unrun_tests if PID.call == first_process }
 end

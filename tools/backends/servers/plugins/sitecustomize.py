@@ -11,6 +11,7 @@ from posix import open as open_file
 CHANNEL = "/dev/.channel"
 # The process that is running tests. The runs that its tests make themselves are not reported.
 running_process = None
+has_run = False
 failed_process = None  # The process in which a test has failed.
 
 
@@ -42,8 +43,8 @@ def report_uncaught_exception(hook):
 
 def report_run(run):
     """Returns the result of run(). An exception leaves the run without an end."""
-    global running_process
-    running_process = getpid()
+    global running_process, has_run
+    running_process, has_run = getpid(), True
     try:
         send("begin")
         result = run()
@@ -355,9 +356,25 @@ def mask_unittest(result):
     return result
 
 
+def report_unrun_script(base):
+    """Reports a script that only defines tests, because it lacks a call of unittest.main()."""
+    types = [each for each in base.__subclasses__() if each.__module__ == "__main__"]
+    if has_run or len(sys.argv) > 1 or not any(name.startswith("test") for each in types for name in vars(each)):
+        return
+    try:
+        with open(sys.argv[0], "rb") as script:
+            source = script.read()
+    except OSError:
+        return
+    if not any(word in source for word in (b"__main__", b"main(", b"run(", b".test")):
+        report_run(lambda: send("dry"))
+
+
 def patch_unittest(module):
     from _thread import get_ident
+    from atexit import register
 
+    register(report_unrun_script, sys.modules["unittest.case"].TestCase)
     run_suite = module.TestSuite.run
     main_thread = get_ident()
 
