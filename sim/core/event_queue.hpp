@@ -135,8 +135,8 @@ class EventQueue {
   /// nothing if the event no longer exists.
   void put_back(EventHandle handle, Time when, std::uint32_t release_order);
 
-  /// Returns the handles of all scheduled events for which chosen(event) is true, in unspecified
-  /// order. Takes linear time.
+  /// Returns the handles of all scheduled events for which chosen(event) is true, the latest first.
+  /// Scans the whole queue.
   template <class Chosen>
   std::vector<EventHandle> pending(const Chosen& chosen) const;
 
@@ -213,18 +213,22 @@ class EventQueue {
 
 template <class Chosen>
 std::vector<EventHandle> EventQueue::pending(const Chosen& chosen) const {
-  std::vector<EventHandle> handles;
+  std::vector<Entry> entries;
   const auto look = [&](const Entry& entry) {
-    if (!is_live(entry) || !chosen(event(entry.slot))) return;
-    handles.push_back({entry.slot, entry.generation});
+    if (is_live(entry) && chosen(event(entry.slot))) entries.push_back(entry);
   };
-  for (const Ranked& ranked : instant_) look(ranked.entry);
+  std::vector<Ranked> instant = instant_;
+  std::sort(instant.begin(), instant.end(), later);
+  for (const Ranked& ranked : instant) look(ranked.entry);
   for (const Entry& entry : near_) look(entry);
   for (const auto& level : buckets_) {
     for (const auto& bucket : level) {
       for (const Entry& entry : bucket) look(entry);
     }
   }
+  std::stable_sort(entries.begin(), entries.end(), is_later);
+  std::vector<EventHandle> handles;
+  for (const Entry& entry : entries) handles.push_back({entry.slot, entry.generation});
   return handles;
 }
 

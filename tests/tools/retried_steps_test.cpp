@@ -57,7 +57,8 @@ TEST_CASE("the fail-fast settings of compiled runners are turned off") {
   CHECK(omitted({"ctest", "--stop-on-failure"}) == std::set<std::size_t>{1});
   CHECK(omitted({"phpunit", "--stop-on-failure"}).empty());
   CHECK(omitted({"grep", "--", "--gtest_fail_fast"}).empty());
-  CHECK(turn_off_fail_fast({"go", {}, {"GOFLAGS=-v -failfast"}}).variables.at(0) == "GOFLAGS=-v ");
+  CHECK(turn_off_fail_fast({"go", {"go", "test"}, {"GOFLAGS=-v -failfast"}}).variables.at(0) ==
+        "GOFLAGS=-v ");
 }
 
 }  // namespace

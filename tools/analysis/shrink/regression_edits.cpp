@@ -58,7 +58,7 @@ bool is_operator_key(const std::string& key) {
     return true;
   const std::size_t field = key.find('.', key.find('.') + 1) + 1;
   return key.starts_with("nodes.") &&
-         contains(Keys{"name", "ready", "versions", "commands", "roles", "failpoints"},
+         contains(Keys{"name", "after", "ready", "versions", "commands", "roles", "failpoints"},
                   key.substr(field, key.find('.', field) - field));
 }
 
@@ -171,11 +171,10 @@ class EditedReplay {
     if (!taken_.empty() || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
   }
 
-  // Takes the fewest operator keys that remove the obstruction, if any do. If some keys have been
-  // taken, any other may belong with them, as `after` does with a new service.
+  // Takes the fewest operator keys that remove the obstruction, if any do.
   void take_operator_keys() {
     Keys added = untaken(applicable_);
-    if (taken_.empty()) std::erase_if(added, std::not_fn(is_operator_key));
+    std::erase_if(added, std::not_fn(is_operator_key));
     const auto suffice = [&](const Keys& keys) {
       const std::optional<Scenario> edited = edits_.apply(keys);
       if (!edited || keys == taken_ || has_recurred(result_)) return false;

@@ -63,6 +63,8 @@ struct GoMessage {
   std::size_t run;  // The number of earlier tests with that name that have failed.
   std::string file;
   std::string line;
+
+  std::string site() const { return file.substr(file.rfind('/') + 1) + ':' + line; }
 };
 
 // A message follows the line that begins or continues its test, or is indented below its outcome.
@@ -93,46 +95,65 @@ std::vector<GoMessage> go_messages(const Lines& lines) {
   return messages;
 }
 
+// Packages may have files with the same name.
+bool is_failure_message(const GoMessage& message, const SourceReader& read_sources) {
+  Lines sources = read_sources(message.file);
+  const auto is_foreign = [&](const std::string& source) {
+    return source.find("func " + message.test.substr(0, message.test.find('/')) + '(') ==
+           source.npos;
+  };
+  if (sources.empty()) return false;
+  if (!std::ranges::all_of(sources, is_foreign)) std::erase_if(sources, is_foreign);
+  Lines helpers = sources;
+  std::ranges::copy(read_sources(""), std::back_inserter(helpers));
+  return std::ranges::any_of(sources, [&](const std::string& source) {
+    return reports_failure(source, std::strtoull(message.line.c_str(), nullptr, 10), helpers);
+  });
+}
+
+// `messages` are those of one failed test. Returns at least one site, which may be empty.
+Lines failure_sites(const std::vector<GoMessage>& messages, const SourceReader& read_sources) {
+  Lines all, failures;
+  for (const GoMessage& message : messages) {
+    if (contains(all, message.site())) continue;
+    all.push_back(message.site());
+    if (read_sources && is_failure_message(message, read_sources)) failures.push_back(all.back());
+  }
+  return failures.empty() ? Lines{joined(all, " ")} : failures;
+}
+
 }  // namespace
 
-void locate_go_failures(const std::vector<std::string>& lines, TestReport& report) {
+void locate_go_failures(const std::vector<std::string>& lines, const SourceReader& read_sources,
+                        TestReport& report) {
   if (std::ranges::count(report.cases, ReportedTest::Result::failed, &ReportedTest::result) == 0)
     return;
-  std::map<std::pair<std::string, std::size_t>, std::string> sites;
-  for (const GoMessage& message : go_messages(lines))
-    sites[{message.test, message.run}] =
-        message.file.substr(message.file.rfind('/') + 1) + ':' + message.line;
+  std::map<std::pair<std::string, std::size_t>, std::vector<GoMessage>> messages;
+  for (const GoMessage& each : go_messages(lines)) messages[{each.test, each.run}].push_back(each);
   std::map<std::string, std::size_t> failures;
-  for (ReportedTest& test : report.cases) {
-    if (test.result != ReportedTest::Result::failed) continue;
-    if (const auto site = sites.find({test.name, failures[test.name]++}); site != sites.end())
-      test.site = site->second;
+  std::vector<ReportedTest> cases;
+  for (const ReportedTest& test : report.cases) {
+    const bool has_failed = test.result == ReportedTest::Result::failed;
+    const Lines sites =
+        has_failed ? failure_sites(messages[{test.name, failures[test.name]++}], read_sources)
+                   : Lines{""};
+    for (const std::string& site : sites) cases.emplace_back(test).site = site;
   }
+  report.cases = std::move(cases);
 }
 
 void add_failed_go_parents(const std::vector<std::string>& lines, const SourceReader& read_sources,
                            TestReport& report) {
   std::set<std::string> seen;
   for (const GoMessage& message : go_messages(lines)) {
-    const ReportedTest test{.name = message.test, .site = message.file + ':' + message.line};
+    const ReportedTest test{.name = message.test, .site = message.site()};
     const auto is_failed_subtest = [&](const ReportedTest& each) {
       return each.result == ReportedTest::Result::failed && each.name.starts_with(test.name + '/');
     };
     if (!seen.insert(test.name + test.site).second || has_test(report.cases, test) ||
         std::ranges::none_of(report.cases, is_failed_subtest))
       continue;
-    // Packages may have files with the same name.
-    std::vector<std::string> sources = read_sources(message.file);
-    const auto is_foreign = [&](const std::string& source) {
-      return source.find("func " + test.name.substr(0, test.name.find('/')) + '(') == source.npos;
-    };
-    if (!std::ranges::all_of(sources, is_foreign)) std::erase_if(sources, is_foreign);
-    Lines helpers = sources;
-    std::ranges::copy(read_sources(""), std::back_inserter(helpers));
-    const auto has_failure = [&](const std::string& source) {
-      return reports_failure(source, std::strtoull(message.line.c_str(), nullptr, 10), helpers);
-    };
-    if (std::ranges::any_of(sources, has_failure)) report.cases.push_back(test);
+    if (is_failure_message(message, read_sources)) report.cases.push_back(test);
   }
 }
 

@@ -15,9 +15,11 @@ namespace ordeal::tools {
 /// files if it is empty.
 using SourceReader = std::function<std::vector<std::string>(const std::string& name)>;
 
-/// Sets the site of each failed test to the location of its last message, which distinguishes
-/// tests with one name in several packages. REQUIRES: `report` has the result of read_go_tests().
-void locate_go_failures(const std::vector<std::string>& lines, TestReport& report);
+/// Gives each failed test one case for each of its failed assertions. If `read_sources`, which may
+/// be empty, shows none, its one site lists the locations of all of its messages.
+/// REQUIRES: `report` has the result of read_go_tests().
+void locate_go_failures(const std::vector<std::string>& lines, const SourceReader& read_sources,
+                        TestReport& report);
 
 /// Adds the tests with a failed subtest whose own messages come from a call such as t.Error(), an
 /// assertion, or a helper that does more than log.

@@ -41,9 +41,10 @@ bool only_waits(const ExecutedProgram& program) {
 // Returns true if the script of `program`, which is an argument or a file, has a conditional step.
 bool tests_exit_status(const ExecutedProgram& program, const FileReader& read_file) {
   static const LogPattern ignored(
-      "\\|\\| *(true|:|echo |exit)|(if|until|while) +(! +)?(\\[|test )|(^|[ \t\n])#[^\n]*"),
+      "\\|\\| *(true|:|echo |exit)|(echo|printf) [^;&|\n]*|"
+      "(if|until|while) +(! +)?(\\[|test )|(^|[ \t\n])#[^\n]*"),
       condition("\\|\\||&&[^\n]*(break|exit|return)|\\$\\?|(^|[ \t\n;])(if|until|while) "),
-      varying_input("[^<]< *\"?\\$");
+      varying_input("(^|\n)[^(<\n]*< *\"?\\$");
   if (!runs_scripts(program.name) || program.arguments.empty()) return false;
   const auto script = std::find_if(program.arguments.begin() + 1, program.arguments.end(),
                                    [](const std::string& each) { return !each.starts_with('-'); });

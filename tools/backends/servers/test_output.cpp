@@ -333,7 +333,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_ctest(output.lines, report);
   read_googletest(output.lines, report);
   read_go_tests(output.lines, report);
-  locate_go_failures(output.lines, report);
+  locate_go_failures(output.lines, files.read_sources, report);
   if (files.read_sources) add_failed_go_parents(output.lines, files.read_sources, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;

@@ -69,6 +69,7 @@ class TestRunner final : public DeploymentPhase {
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
     bool is_over = false;
+    bool has_run_only_make = true;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
     MakeFolders make_folders = {};

@@ -117,6 +117,9 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   });
   prepend(command.on_program_start,
           std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
+  prepend(command.on_program_start, [&execution](const auto& program, int, int) {
+    execution.has_run_only_make &= is_make(program.name);
+  });
   prepend(command.on_file_created,
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
 }

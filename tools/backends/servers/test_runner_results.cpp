@@ -235,7 +235,8 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
        contacts_.is_active(test.node->id(), *execution.dry_run_ended + sim::Duration{1}));
   if (progress.has_only_dry_runs() && output.failed.empty())
     output.has_run_nothing = !has_other_purpose;
-  output.has_run_nothing |= test.kind != Kind::first && is_idle_make(output.lines);
+  output.has_run_nothing |=
+      test.kind != Kind::first && execution.has_run_only_make && is_idle_make(output.lines);
   output.has_run_nothing &= std::ranges::count(progress.test_events(), RunnerEvent::Kind::passed,
                                                &RunnerEvent::kind) == 0;
 }

@@ -124,10 +124,13 @@ void CampaignState::update_failures(const RunRecord& record) {
   }
   const fs::path file = folder_ / (std::to_string(record.seed) + ".json");
   if (std::error_code ignored; kept.empty()) return void(fs::remove(file, ignored));
+  // Every other repetition gets all of the time, because the seed may have become merely slow.
+  const bool is_runaway = record.key.code == kRunawayCode && earlier_.contains(record.seed) &&
+                          !runaway_seeds_.contains(record.seed);
   const Json json = {{"seed", record.seed},
                      {"shard", shard_.number},
                      {"shards", shard_.count},
-                     {"runaway", record.key.code == kRunawayCode},
+                     {"runaway", is_runaway},
                      {"failures", kept}};
   session_.warn_if_failed(write_file_atomically(file, compact_json(json) + '\n'));
 }

@@ -204,7 +204,7 @@ class WorkerPool {
     for (Worker& worker : workers_) {
       if (worker.pending().empty() || !seeds_.earlier_runaways.contains(worker.pending()[0]) ||
           worker.running_time() <
-              std::max<sim::Duration>(*seeds_.until - Clock::now(), std::chrono::seconds(1)))
+              std::max<sim::Duration>(*seeds_.until - Clock::now(), kRunawayTimeMin))
         continue;
       const std::vector<std::uint64_t> lost = worker.pending();
       keep(seeds_.runaway(lost[0], worker.running_time()));

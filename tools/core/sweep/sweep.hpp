@@ -50,8 +50,8 @@ struct SweepOptions {
   /// for seconds, and for ten times as long as the average seed. All finished seeds are then
   /// delivered, even if that leaves gaps, as they are at the Watchdog's time limit.
   std::function<RunRecord(std::uint64_t seed, sim::Duration time)> runaway;
-  /// The seeds of `earlier` that were runaways. With `runaway` and `until`, each gets only half of
-  /// the time, so that the sweep reaches new seeds.
+  /// Seeds of `earlier` that are expected not to end. With `runaway` and `until`, each gets only
+  /// half of the time, so that the sweep reaches new seeds.
   std::set<std::uint64_t> earlier_runaways = {};
   /// Receives the records in seed order. Returns false to stop the sweep.
   std::function<bool(RunRecord&& record)> take;

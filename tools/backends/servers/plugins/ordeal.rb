@@ -38,7 +38,7 @@ module OrdealPlugin
 
     # `backtrace` is that of a failed assertion, or nil for any other exception.
     def send_site(reporter, name, backtrace)
-      frame = backtrace.to_a.find { |each| each !~ %r{/(gems|lib/ruby|vendor_ruby)/|\A<internal:} }
+      frame = (backtrace || []).map { |each| each.to_s.b }.find { |each| each !~ %r{/gems/[^/]+-\d|/(lib/ruby|vendor_ruby)/|\A<internal:} }
       send_event(reporter, "site") { [name, nil, frame.to_s[%r{[^/:]+:\d+}]] }
     end
 

@@ -359,22 +359,33 @@ def mask_unittest(result):
 def report_unrun_script(base):
     """Reports a script that only defines tests, because it lacks a call of unittest.main()."""
     types = [each for each in base.__subclasses__() if each.__module__ == "__main__"]
-    if has_run or len(sys.argv) > 1 or not any(name.startswith("test") for each in types for name in vars(each)):
-        return
-    try:
-        with open(sys.argv[0], "rb") as script:
-            source = script.read()
-    except OSError:
-        return
-    if not any(word in source for word in (b"__main__", b"main(", b"run(", b".test")):
+    has_tests = any(name.startswith("test") for each in types for name in vars(each))
+    if has_tests and not has_run and len(sys.argv) == 1 and hasattr(base.__init__, "is_unused"):
         report_run(lambda: send("dry"))
+
+
+def await_first_test(base):
+    from atexit import register
+    from functools import wraps  # unittest has imported it.
+
+    initialize = base.__init__
+
+    @wraps(initialize)
+    def initialize_first(*values, **options):
+        vars(initialize_first).pop("is_unused", None)
+        if vars(base).get("__init__") is initialize_first:
+            base.__init__ = initialize
+        initialize(*values, **options)
+
+    initialize_first.is_unused = True
+    base.__init__ = initialize_first
+    register(report_unrun_script, base)
 
 
 def patch_unittest(module):
     from _thread import get_ident
-    from atexit import register
 
-    register(report_unrun_script, sys.modules["unittest.case"].TestCase)
+    await_first_test(sys.modules["unittest.case"].TestCase)
     run_suite = module.TestSuite.run
     main_thread = get_ident()
 
