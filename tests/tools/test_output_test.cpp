@@ -70,7 +70,7 @@ TEST_CASE("a failed assertion has a site, and another exception has none") {
        "a.js:8"},
       {"=== RUN   TestA\n    a_test.go:5: begin\n    a_test.go:9: lost\n--- FAIL: TestA (0s)\n=== "
        "RUN   TestB\n    a_test.go:20: begin\n--- PASS: TestB (0s)",
-       ""},
+       "a_test.go:5 a_test.go:9"},
       {"test shop::pays ... FAILED\n---- shop::pays stdout ----\nthread 'shop::pays' panicked at "
        "src/lib.rs:5:9:",
        ""},
