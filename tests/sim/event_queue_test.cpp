@@ -331,7 +331,8 @@ TEST_CASE("destroying the queue discards each pending event once") {
 std::vector<std::uint64_t> order_of_ties(std::uint64_t seed, std::int64_t stride) {
   Queue queue;
   TestRng rng(seed);
-  std::map<std::uint64_t, std::uint64_t> ordinals;  // Of the other events, by their numbers.
+  // Maps the number of each ordinary event to its position among the ordinary events.
+  std::map<std::uint64_t, std::uint64_t> ordinals;
   const auto push = [&](std::int64_t now) {
     queue.push(now + 1'000 * static_cast<std::int64_t>(rng.below(3) * rng.below(20)), 0);
     ordinals.emplace(queue.pushed, ordinals.size());

@@ -19,7 +19,7 @@ Address find_auxiliary_vector(Tracee& tracee);
 void write_to_stack(Tracee& tracee, Address address, std::string_view bytes);
 
 /// Adds `variables`, each "NAME=value", to the environment, and removes others with their names.
-/// Removes the arguments at the `omitted` positions. Moves the stack pointer to make room.
+/// Removes the arguments at the `omitted` positions. Adjusts the stack pointer.
 void edit_initial_stack(Tracee& tracee, const std::vector<std::string>& variables,
                         const std::set<std::size_t>& omitted);
 

@@ -21,7 +21,7 @@ struct CompiledResult {
   enum class Scope : std::uint8_t {
     run,           // The result of all tests.
     after_run,     // A copy of that, or a later question about it.
-    subtest,       // Of a subtest of Go.
+    subtest,       // The result of a Go subtest.
     after_subtest  // The function that has run such a subtest asks whether its own test has failed.
   };
 

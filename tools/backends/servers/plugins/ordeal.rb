@@ -10,7 +10,7 @@ module OrdealPlugin
   NAME = Module.instance_method(:name)
 
   IS_EMPTY_RAKE_TASK = $0.end_with?("/rake_test_loader.rb") && ARGV.all? { |each| each.start_with?("-") }
-  HIDDEN_FAILURES = {}.compare_by_identity # Of each running test of Minitest.
+  HIDDEN_FAILURES = {}.compare_by_identity # Maps each running Minitest test to its known failures.
 
   @reporter = nil
   @process = nil

@@ -67,8 +67,8 @@ class KnownPytestFailures(object):
         self.is_in_test = False  # The reports of subtests are made meanwhile.
         self.latest = None  # The failed copy of the report that is being logged.
         self.copies = []
-        self.uncounted = 0  # The number of those that the session has seen pass.
-        self.hidden = []  # Those that the terminal lacks for now, with their positions.
+        self.uncounted = 0  # The number of known failures that the session counts as passed.
+        self.hidden = []  # The reports removed from the terminal's stats, with their positions.
 
     def is_needed(self):
         return send("keep_going", origin=self.asker)
@@ -84,7 +84,7 @@ class KnownPytestFailures(object):
 
     def pytest_runtestloop(self):
         self.config.option.maxfail = 0
-        scheduler = self.config.pluginmanager.get_plugin("dsession")  # Of pytest-xdist.
+        scheduler = self.config.pluginmanager.get_plugin("dsession")  # The pytest-xdist scheduler.
         if scheduler is not None:
             scheduler.maxfail = 0
         yield
@@ -104,7 +104,8 @@ class KnownPytestFailures(object):
         return send(kind, self.config.cwd_relative_nodeid(item.nodeid), origin=self.asker)
 
     def pytest_runtest_makereport(self, item, call):
-        errors = getattr(item, "_excinfo", None)  # Of a TestCase. The rest belong to its tear-down.
+        # The exceptions of a unittest.TestCase. Any after the first come from its tear-down.
+        errors = getattr(item, "_excinfo", None)
         if call.when != "call" or not self.is_known(item, errors[0] if errors else call.excinfo):
             yield
             return
