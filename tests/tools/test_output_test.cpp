@@ -318,6 +318,33 @@ TEST_CASE("failed assertions and last messages distinguish exits") {
             .cause == "exit 2 in main.must from main.load (torn record)");
 }
 
+TEST_CASE("the key of a crash skips the templates of libraries") {
+  const auto cause = [](const std::vector<std::string>& functions) {
+    std::vector<sim::process::Frame> stack;
+    for (const std::string& function : functions) stack.push_back({function, "db+0x10", "a.h:1"});
+    return exit_cause({0, SIGABRT}, "", stack).cause;
+  };
+  CHECK(cause({"int __gnu_cxx::__stoa<long, int>(long (*)(char*))", "parse()"}) ==
+        "SIGABRT in parse");
+  CHECK(cause({"std::pair<int, int> split<char>(char)", "parse()"}) == "SIGABRT in split<char>");
+  CHECK(cause({"void boost::throw_exception<E>(E)", "parse()"}) == "SIGABRT in parse");
+  CHECK(cause({"void boost::throw_exception<E>(E)"}) == "SIGABRT in boost::throw_exception<E>");
+}
+
+TEST_CASE("an error of Node.js without a frame of the program is keyed by its message") {
+  CHECK(exit_cause({1},
+                   "Error: connect ECONNREFUSED 10.0.0.2:80\n    at f (node:net:16:16)\n"
+                   "Emitted 'error' event on Socket instance at:\n    at g (node:events:1:8)\n")
+            .cause == "exit 1 (Error connect ECONNREFUSED)");
+  CHECK(exit_cause({1},
+                   "UnhandledPromiseRejection: The promise rejected with the reason \"no cart\".\n "
+                   "   at f (node:internal/promises:3:7)\n")
+            .cause == "exit 1 (UnhandledPromiseRejection no cart)");
+  CHECK(exit_cause({1},
+                   "^\nno cart\n(Use `node --trace-uncaught ...` to show where)\n\nNode.js v20\n")
+            .cause == "exit 1 (no cart)");
+}
+
 TEST_CASE("a session of pytest that breaks off is incomplete") {
   const std::string start = "== test session starts ==\ncollected 3 items\nt.py ..";
   CHECK(read_test_output(start).is_incomplete);

@@ -14,7 +14,7 @@ namespace ordeal::sim::process {
 namespace {
 
 // `abort` and `assert` take about five frames of the C library.
-constexpr std::size_t kCrashFramesMax = 16;
+constexpr std::size_t kCrashFramesMax = 24;
 
 // The first thread of a process may have exited, and then has no memory.
 ListedProcess described(System& system, const Thread& thread) {

@@ -22,6 +22,7 @@ struct Traceback {
   std::vector<SourceFrame> frames;  // The innermost is first.
   std::string exception;
   std::string message = {};  // Only from Python.
+  std::string heading = {};  // Otherwise, the line with the exception and its message.
 };
 
 struct FramePatterns {
@@ -35,7 +36,7 @@ struct FramePatterns {
   LogPattern go_start{"^(panic|fatal error): "};
   LogPattern exception{
       "^(Exception in thread \".*\" |Caused by: "
-      ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception))(:| \\[|$)"};
+      ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception|PromiseRejection))(:| \\[|$)"};
   LogPattern message{"^[^ ]+: '?(.*[^'])'?$"};
   LogPattern foreign_location{
       "^(node:|<|/rustc/|library/|index "
@@ -70,15 +71,16 @@ Traceback final_traceback(std::string_view output) {
   constexpr int kTrailingLinesMax = 5;
   const FramePatterns& patterns = frame_patterns();
   Traceback traceback;
-  std::string previous, exception;
+  std::string previous, exception, heading;
   int gap = 0;  // The number of lines without indentation since the last frame.
   bool is_python = false;
   const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
-    if (is_first) traceback = {{}, exception};
+    if (is_first) traceback = {{}, exception, "", heading};
     traceback.frames.insert(is_inner ? traceback.frames.begin() : traceback.frames.end(),
                             std::move(frame));
     is_python = is_inner;
     exception.clear();
+    heading.clear();
     gap = 0;
   };
   for (const std::string& line : split_at(output, '\n')) {
@@ -98,10 +100,16 @@ Traceback final_traceback(std::string_view output) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
     } else if (is(patterns.rust)) {
       add({"", parts[2]}, true);
+    } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.
+      add({"", "node:"}, true);
+      traceback.exception = message_pattern(previous);
+    } else if (line.starts_with("Emitted 'error' event")) {
+      continue;  // More frames of the same error follow.
     } else if (line.find_first_not_of(" \t") == 0) {
       if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];
       if (is(patterns.exception))
         (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
+      if (!parts.empty() && !exception.empty()) heading = line;
       if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
       if (line.starts_with("panic: ")) {
         traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
@@ -113,6 +121,24 @@ Traceback final_traceback(std::string_view output) {
     previous = line;
   }
   return traceback;
+}
+
+// Returns the first constant words of the message of an exception. They distinguish the errors that
+// have no frame of the program, such as the unhandled errors of a socket in Node.js.
+std::string exception_message(const std::string& heading) {
+  static const LogPattern reason("rejected with the reason \"(.*)\""), message(": (.*)");
+  return message_pattern(reason.match(heading).value_or(message.match(heading).value_or("")));
+}
+
+// The symbol of a function template begins with its return type.
+std::string without_return_type(const std::string& name) {
+  std::size_t begin = 0;
+  int depth = 0;
+  for (std::size_t i = 0; i < std::min(name.size(), name.find("operator")); ++i) {
+    depth += int{name[i] == '<'} - int{name[i] == '>'};
+    if (depth == 0 && name[i] == ' ') begin = i + 1;
+  }
+  return name.substr(begin);
 }
 
 // Removes the parameters and the suffixes of optimizers: "f(int) [clone .cold]" and "f.part.0".
@@ -160,13 +186,18 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
       stack, [](const auto& each) { return each.site.starts_with("libc.so"); });
   std::vector<SourceFrame> native;
   for (const sim::process::Frame& each : stack) {
-    const std::string function = bare_function(each.function);
+    std::string function = bare_function(each.function);
+    if (function.find('<') != function.npos) function = without_return_type(function);
     if (frame_patterns().foreign_binary.match(each.site) ||
         (is_static && frame_patterns().c_library_function.match(function)))
       continue;
     native.push_back({function, each.line.empty() ? each.site : each.line});
   }
-  return native;
+  // The code of these libraries is compiled into the program.
+  static const LogPattern library("^(absl|asio|boost|fmt|nlohmann|rapidjson|spdlog|YAML)::");
+  std::vector<SourceFrame> own = native;
+  std::erase_if(own, [](const SourceFrame& each) { return !!library.match(each.function); });
+  return own_frame(own) ? own : native;
 }
 
 // Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one.
@@ -229,6 +260,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
+  if (const std::string words = exception_message(traceback.heading); !frame && !words.empty())
+    detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (traceback.frames.empty() && status.code != 0 &&
       (ends_with_message || ends_with_error(output)))
