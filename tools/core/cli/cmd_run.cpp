@@ -172,10 +172,10 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
     if (is_logged(LogLevel::info)) report_settings(flags, validated, seeds, env);
     const ProgressLine live(env, flags.progress, is_one ? &validated.scenario : nullptr);
     Watchdog::limit_time(flags.hard_time_limit(shares.used()));
+    if (validated.scenario.guards && !flags.shard) run_regression(session, validated);
+    if (flags.replays(validated.scenario)) continue;
     if (flags.shard) {
       run_share(session, validated, seeds);
-    } else if (flags.replays(validated.scenario)) {
-      run_regression(session, validated);
     } else if (is_one) {
       run_one_seed(session, single_run_of(validated, seeds.range.first), seeds.range.first);
     } else {

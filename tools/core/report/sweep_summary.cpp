@@ -59,6 +59,8 @@ SweepSummary::SweepSummary(const Scenario& scenario, std::uint64_t first, std::u
 void SweepSummary::replan(SeedRange seeds) {
   first_ = last_run_ = seeds.first;
   last_ = seeds.last;
+  is_sweep_ |= last_ > first_;
+  is_search_ = scenario_.expect.violation && is_sweep_;
 }
 
 std::uint64_t SweepSummary::seeds_like(const RunRecord& record) const {

@@ -15,11 +15,12 @@ std::optional<sim::Duration> RunFlags::hard_time_limit(sim::Duration used) const
 }
 
 bool RunFlags::replays(const Scenario& scenario) const {
-  return scenario.guards && (!seeds || !seeds->source.starts_with("--"));
+  return scenario.guards && (!has_seed_flag() || seed_count(seeds->range) == 1);
 }
 
 SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
-  if (replays(scenario)) return {{scenario.seeds.first, scenario.seeds.first}, "the regression"};
+  if (replays(scenario) && !has_seed_flag())
+    return {{scenario.seeds.first, scenario.seeds.first}, "the regression"};
   if (seeds) return *seeds;
   // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
   // that expose it, and one without randomness behaves the same for every seed.

@@ -66,8 +66,10 @@ struct RunFlags {
   /// Returns the time after which runs in progress are ended, when `used` of `time` has passed. It
   /// includes a grace period. Returns nothing without `time`.
   std::optional<sim::Duration> hard_time_limit(sim::Duration used = {}) const;
-  /// Returns true if `scenario` is replayed as a regression. That is the case for a regression
-  /// scenario unless a flag specifies seeds.
+  /// Returns true if a flag specifies the seeds.
+  bool has_seed_flag() const { return seeds && seeds->source.starts_with("--"); }
+  /// Returns true if `scenario` is a regression that is only replayed. If a flag specifies several
+  /// seeds, its saved run is also swept.
   bool replays(const Scenario& scenario) const;
   /// Returns the seeds to run for `scenario`.
   SeedChoice seeds_for(const Scenario& scenario) const;

@@ -93,7 +93,9 @@ std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRa
   std::string command =
       sim_command((validated.fuzzer ? "fuzz " : "run ") + shell_quote(validated.file));
   // The run of a regression may be one that only its search finds.
-  if (!flags_.replays(validated.scenario)) command += " --" + seeds_text(seeds);
+  const bool is_replay = flags_.replays(validated.scenario);
+  if (!is_replay || flags_.has_seed_flag())
+    command += " --" + seeds_text(is_replay ? flags_.seeds->range : seeds);
   sim::Overrides overrides = flags_.overrides;
   overrides.insert(validated.overrides.begin(), validated.overrides.end());
   if (validated.fuzzer) command += fuzzer_flags(*validated.fuzzer, overrides);
