@@ -70,6 +70,7 @@ std::vector<std::int64_t> values_to_draw(const Scenario& scenario, const std::st
     if (name == "parts_max") return {value, value, value, 2 * value};
     return {value, value / 10, 1};
   }
+  if (name == "keys" && value > 20) return {value, value, value, 1, 1, 2, 20};
   if (name == "keys") return {value, 1, 1, 1, 2, 2, 20};
   return {value, value, value / 10, value / 2, 2 * value};
 }

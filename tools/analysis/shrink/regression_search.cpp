@@ -199,11 +199,12 @@ class RegressionSearch {
   // An edit may have raised a threshold of a program, such as the size of its log before a
   // compaction, so that the original scenario only just reaches it. Each run costs about four of
   // the original. A recurrence cannot fail the regression, because the program may have a limit.
+  // For an episode of `sim fuzz`, search_longer_episodes() adds as much work.
   void search_with_more_work() {
     const Scenario* original = guards_.original.get();
     if (original == nullptr || !original->traits().runs_processes || original->clients.count == 0 ||
-        original->branch.at || original->workload.arrivals || original->each_fault ||
-        has_performance_limit(*original) || wide_.passed == 0)
+        (original->branch.from && original->branch.at) || original->workload.arrivals ||
+        original->each_fault || has_performance_limit(*original) || wide_.passed == 0)
       return;
     if (search_in(with_more_work, wide_.seeds / 8).recurrences > 0)
       doubt_ =

@@ -217,11 +217,14 @@ Scenario with_more_work(const Scenario& regression, std::uint64_t k) {
   Scenario run = in_unvaried_original(regression, k);
   auto& workload = run.workload;
   if (workload.operations_max) *workload.operations_max *= kFactor;
-  if (run.faults.empty() && (k % 2 == 0 || workload.operations_per_minute == 0)) {
-    run.run_time *= kFactor;
-  } else {
+  if (k % 2 == 1 && workload.operations_per_minute != 0) {
     workload.operations_per_minute *= kFactor;
+    return run;
   }
+  for (sim::PlannedFault& fault : run.faults) {
+    if (fault.at) fault.at = sim::Time{} + fault.at->time_since_epoch() * kFactor;
+  }
+  run.run_time *= kFactor;
   return run;
 }
 

@@ -26,8 +26,8 @@ Scenario in_original(const Scenario& regression, std::uint64_t k);
 /// Like in_original(), but without the variations that exceed its FaultModel.
 Scenario in_fault_model(const Scenario& regression, std::uint64_t k);
 
-/// The original scenario with four times the rate of operations or, unless it has timed faults, in
-/// turn with four times its length. REQUIRES: `guards->original` is set.
+/// The original scenario with four times the rate of operations or, in turn, four times its length.
+/// Its faults then begin later, but last as long as before. REQUIRES: `guards->original` is set.
 Scenario with_more_work(const Scenario& regression, std::uint64_t k);
 
 /// The original scenario exactly as `sim run` runs it, with the seeds from 1 and after its own in
