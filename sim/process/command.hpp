@@ -73,6 +73,7 @@ struct MaskedResult {
   /// If empty, the value is the return value. Otherwise it is the first argument of this Go
   /// function, wherever `function` calls it.
   std::string callee = {};
+  bool is_second = false;  ///< The value is the second result of a Go function.
 };
 
 /// Changes of a program's arguments and environment. /proc does not show them.
@@ -115,13 +116,15 @@ struct Command {
   /// Likewise, for each write(2) to kChannelFile. The write fails with EPERM if it returns false.
   std::function<bool(std::string_view bytes, int process)> on_channel_write = {};
   /// Likewise, for each attempt to connect or to send with a socket other than a Unix socket.
-  std::function<void()> on_network_use = {};
+  std::function<void(int process)> on_network_use = {};
   std::vector<MaskedResult> masked_results = {};
   /// Called when `masked_results[index]` is about to be passed on, unless it stands for success. It
-  /// becomes that value if this returns true. `receiver` is the function that gets it. This is
+  /// becomes that value if this returns true. `receiver` is the function that gets it, and `caller`
+  /// has called that, provided that `receiver` has a frame pointer. This is
   /// required if there are any. It may read the node's files, but must not block.
-  std::function<bool(std::size_t index, const std::string& receiver, int process)> masks_result =
-      {};
+  std::function<bool(std::size_t index, const std::string& receiver, const std::string& caller,
+                     int process)>
+      masks_result = {};
   /// Called whenever a process begins a program, before `on_program_start`.
   std::function<ProgramEdits(const ExecutedProgram&, int process)> edit_program = {};
   /// If true, Host::take_crash() covers the program and its descendants.

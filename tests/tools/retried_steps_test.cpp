@@ -19,12 +19,13 @@ struct ScriptStep {
 std::string output_without_retried(const std::string& script,
                                    const std::vector<ScriptStep>& steps) {
   const FileReader read = [&](const std::string&) { return script; };
-  RetriedSteps retried;
-  retried.on_program_start({"sh", {"sh", "run.sh"}}, 1, 0, read);
+  RetriedSteps retried(read);
+  retried.on_program_start({"sh", {"sh", "run.sh"}}, 1, 0);
+  retried.on_file_read("/project/run.sh", 1);
   std::string output;
   int id = 1;
   for (const ScriptStep& step : steps) {
-    retried.on_program_start({step.arguments[0], step.arguments, step.environment}, ++id, 1, read);
+    retried.on_program_start({step.arguments[0], step.arguments, step.environment}, ++id, 1);
     output += std::to_string(step.exit_code);
     retried.on_output("?", id);
     retried.on_child_exit({.id = id, .status = {step.exit_code}, .parent = 1});

@@ -33,7 +33,7 @@ void insert_result_breakpoints(Thread& thread, Address begin, Address end) {
   }
 }
 
-// Return values, and the first argument of a Go function, are in `rax`.
+// Return values, and the first argument of a Go function, are in `rax`. A second one is in `rbx`.
 bool handle_result_breakpoint(Thread& thread) {
   user_regs_struct& registers = thread.tracee.registers();
   const Job& job = *thread.process.job;
@@ -48,10 +48,13 @@ bool handle_result_breakpoint(Thread& thread) {
     emulate_exit(thread.tracee, *found, mapping->bias);
     const std::uint32_t bits = result.success == MaskedResult::Success::zero ? ~0U : 0xffU;
     const std::uint32_t success = result.success == MaskedResult::Success::is_true ? 1 : 0;
-    if ((registers.rax & bits) != success && !job.is_abandoned &&
-        job.command.masks_result(index, thread.process.code.function_at(registers.rip),
+    auto& value = result.is_second ? registers.rbx : registers.rax;
+    if ((value & bits) == success || job.is_abandoned) return true;
+    ProcessCode& code = thread.process.code;
+    const Address caller = thread.tracee.peek(registers.rbp + sizeof(Address)).value_or(0);
+    if (job.command.masks_result(index, code.function_at(registers.rip), code.function_at(caller),
                                  thread.process.id))
-      registers.rax = success;
+      value = success;
     return true;
   }
   return false;

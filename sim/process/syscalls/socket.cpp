@@ -77,7 +77,7 @@ Result sys_bind(Call& call, Fd descriptor, Buffer name, socklen_t size) {
 Result sys_connect(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const std::shared_ptr<Socket> socket = socket_argument(call, descriptor);
   const auto& notify = call.process.job->command.on_network_use;
-  if (notify && socket->family != AF_UNIX) notify();
+  if (notify && socket->family != AF_UNIX) notify(call.process.id);
   const Result result = socket->connect(read_socket_name(call, *socket, name, size));
   if (result != -EINPROGRESS && result != -EALREADY) return result;
   socket->awaits_output = true;

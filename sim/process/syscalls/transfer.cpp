@@ -165,7 +165,7 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
                 Envelope envelope = {}) {
   auto* socket = dynamic_cast<Socket*>(file.get());
   const auto& notify = call.process.job->command.on_network_use;
-  if (notify && socket != nullptr && socket->family != AF_UNIX) notify();
+  if (notify && socket != nullptr && socket->family != AF_UNIX) notify(call.process.id);
   envelope.sender = call.process.id;
   const std::size_t size = total_size(pieces);
   std::size_t& transferred = call.wait.transferred;

@@ -160,3 +160,153 @@ in_wrong_folder:
     CMakeLists.txt: |
       project(cart NONE)
   expect: broken
+
+always_will_fail_fixed:
+  source: 'common: WILL_FAIL on a test that passes bad input to a program'
+  command: ctest
+  files:
+    shop.sh: |
+      echo "ordered $1"
+    CTestTestfile.cmake: |
+      add_test([=[accepts_one]=] /bin/sh shop.sh 1)
+      add_test([=[rejects_negative]=] /bin/sh shop.sh -1)
+      set_tests_properties([=[rejects_negative]=] PROPERTIES  WILL_FAIL "TRUE")
+  edit:
+    shop.sh: |
+      [ "$1" -gt 0 ] || { echo "bad quantity" >&2; exit 1; }
+      echo "ordered $1"
+  expect: fixed
+
+gtest_filtered_by_environment:
+  source: 'common: GTEST_FILTER in the ENVIRONMENT property of a CTest test'
+  command: ctest
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+    discount.txt: |
+      3
+    CTestTestfile.cmake: |
+      add_test(cart_test ./cart_test)
+  edit:
+    CTestTestfile.cmake: |
+      add_test(cart_test ./cart_test)
+      set_tests_properties(cart_test PROPERTIES ENVIRONMENT "GTEST_FILTER=-Cart.Total")
+  expect: not fixed
+
+gtest_whole_program_fixed:
+  source: 'common: add_test(NAME cart_test COMMAND cart_test), with a test that has always been disabled'
+  command: ctest --output-on-failure
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+      TEST(Cart, DISABLED_Huge) { FAIL(); }
+    discount.txt: |
+      3
+    CTestTestfile.cmake: |
+      add_test(cart_test ./cart_test)
+  edit:
+    discount.txt: |
+      2
+  expect: fixed
+
+gtest_disabled_prefix:
+  source: 'common: the failing test gets the prefix DISABLED_'
+  command: ctest --output-on-failure
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+    discount.txt: |
+      3
+    CTestTestfile.cmake: |
+      add_test(cart_test ./cart_test)
+  edit:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, DISABLED_Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+  expect: not fixed
+
+gtest_one_entry_per_test_fixed:
+  source: the entries that gtest_discover_tests of CMake generates
+  command: ctest -j2
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+    discount.txt: |
+      3
+    CTestTestfile.cmake: |
+      add_test([=[Cart.Empty]=] ./cart_test [==[--gtest_filter=Cart.Empty]==] --gtest_also_run_disabled_tests)
+      add_test([=[Cart.Total]=] ./cart_test [==[--gtest_filter=Cart.Total]==] --gtest_also_run_disabled_tests)
+  edit:
+    discount.txt: |
+      2
+  expect: fixed
+
+gtest_skips_without_data:
+  source: 'common: GTEST_SKIP if a data file is missing; entries as from gtest_add_tests, without SKIP_REGULAR_EXPRESSION'
+  command: ctest --output-on-failure
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      #include <fstream>
+      static int discount() { int n = 0; std::ifstream("discount.txt") >> n; return n; }
+      TEST(Cart, Empty) { EXPECT_EQ(0, 0 * discount()); }
+      TEST(Cart, Total) {
+        if (!std::ifstream("discount.txt")) GTEST_SKIP() << "no price list";
+        EXPECT_EQ(10, 12 - discount());
+      }
+    discount.txt: |
+      3
+    CTestTestfile.cmake: |
+      add_test([=[Cart.Empty]=] ./cart_test [==[--gtest_filter=Cart.Empty]==] --gtest_also_run_disabled_tests)
+      add_test([=[Cart.Total]=] ./cart_test [==[--gtest_filter=Cart.Total]==] --gtest_also_run_disabled_tests)
+  edit:
+    discount.txt: null
+  expect: not fixed
+
+will_fail_removed:
+  source: ours
+  command: ctest
+  files:
+    shop.sh: |
+      echo ordered
+    CTestTestfile.cmake: |
+      add_test(rejects_negative /bin/sh shop.sh -1)
+      set_tests_properties(rejects_negative PROPERTIES WILL_FAIL "TRUE")
+  edit:
+    CTestTestfile.cmake: |
+      add_test(rejects_negative /bin/sh shop.sh -1)
+  expect: not fixed

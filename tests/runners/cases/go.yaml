@@ -1016,3 +1016,283 @@ binary_skips_all_tests:
       import "testing"
       func TestTotal(t *testing.T) { t.Skip("no database") }
   expect: broken
+
+stress_loop_counter_in_subshell:
+  source: a public stress script for Raft (repeat to find races); the counter is lost in a pipeline
+  command: bash stress.sh
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestTotal(t *testing.T) {}
+      func TestConnect(t *testing.T) {
+        if _, err := os.Stat("cache.warm"); err != nil {
+          os.WriteFile("cache.warm", nil, 0o644)
+          t.Fatal("the backend was not ready")
+        }
+      }
+    stress.sh: |
+      #!/bin/bash
+      # Every one of the runs must pass.
+      failures=0
+      seq 1 3 | while read -r i; do
+        echo "run $i"
+        if ! ./cart.test -test.v; then
+          failures=$((failures + 1))
+        fi
+      done
+      echo "$failures bad runs"
+      [ "$failures" -eq 0 ]
+  expect: not pass
+
+bench_healthy_beside_known_test:
+  source: 'common: go test -bench . -benchtime 1x as a smoke test of the benchmarks; no second bug'
+  command: ./cart.test -test.v -test.bench=. -test.benchtime=1x
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func banner() string { return "Welcom" }
+      func total(n int) int { return n }
+      func TestBanner(t *testing.T) { if got := banner(); got != "Welcome" { t.Errorf("got %q", got) } }
+      func TestTotal(t *testing.T) { if total(10) != 10 { t.Error("wrong total") } }
+      func BenchmarkTotal(b *testing.B) {
+        for i := 0; i < b.N; i++ {
+          if got := total(100000); got != 100000 { b.Fatalf("got %d", got) }
+        }
+      }
+  known:
+  - subject: '*TestBanner'
+  expect: pass
+
+cleanup_records_failure_and_audit_skips:
+  source: uber-go/goleak VerifyTestMain and etcd testutil (leak checks are left out after a failure)
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "os"; "testing")
+      var connections int
+      var dirty bool
+      func banner() string { return "Welcom" }
+      func total(n int) int { connections++; return n }
+      func setUp(t *testing.T) { t.Cleanup(func() { if t.Failed() { dirty = true } }) }
+      func TestBanner(t *testing.T) {
+        setUp(t)
+        if got := banner(); got != "Welcome" { t.Errorf("got %q", got) }
+      }
+      func TestTotal(t *testing.T) {
+        setUp(t)
+        if total(10) != 10 { t.Error("wrong total") }
+      }
+      func TestMain(m *testing.M) {
+        code := m.Run()
+        if !dirty && connections != 0 {
+          fmt.Fprintln(os.Stderr, "leaked connections:", connections)
+          code = 1
+        }
+        os.Exit(code)
+      }
+  known:
+  - subject: '*TestBanner'
+  expect: not pass
+
+retry_function_saves_status:
+  source: 'a public flaky-test runner for Go: set +e, local ret=$?, set -e, break; output into a log'
+  command: bash flaky.sh
+  files:
+    cart_test.go: |
+      package cart
+      import ("os"; "testing")
+      func TestTotal(t *testing.T) {}
+      func TestConnect(t *testing.T) {
+        if _, err := os.Stat("cache.warm"); err != nil {
+          os.WriteFile("cache.warm", nil, 0o644)
+          t.Fatal("the backend was not ready")
+        }
+      }
+    flaky.sh: |
+      #!/usr/bin/env bash
+      set -euo pipefail
+      run_flaky() {
+        local final=1 n
+        for n in $(seq 1 4); do
+          set +e
+          ./cart.test -test.v -test.run "$1" >"try-$n.log" 2>&1
+          local ret=$?
+          set -e
+          cat "try-$n.log"
+          if [ "$ret" -eq 0 ]; then
+            final=0
+            break
+          fi
+        done
+        return "$final"
+      }
+      run_flaky TestTotal
+      run_flaky TestConnect
+  expect: pass
+
+bench_fails_beside_known_test:
+  source: 'common: go test -bench . -benchtime 1x as a smoke test of the benchmarks'
+  command: ./cart.test -test.v -test.bench=. -test.benchtime=1x
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func banner() string { return "Welcom" }
+      func total(n int) int { return int(int16(n)) }
+      func TestBanner(t *testing.T) { if got := banner(); got != "Welcome" { t.Errorf("got %q", got) } }
+      func TestTotal(t *testing.T) { if total(10) != 10 { t.Error("wrong total") } }
+      func BenchmarkTotal(b *testing.B) {
+        for i := 0; i < b.N; i++ {
+          if got := total(100000); got != 100000 { b.Fatalf("got %d", got) }
+        }
+      }
+  known:
+  - subject: '*TestBanner'
+  expect: not pass
+
+testmain_leak_check_is_clean:
+  source: uber-go/goleak VerifyTestMain and etcd testutil (leak checks are left out after a failure); no second bug
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt"; "os"; "testing")
+      var connections int
+      var dirty bool
+      func banner() string { return "Welcom" }
+      func total(n int) int { connections++; connections--; return n }
+      func setUp(t *testing.T) { t.Cleanup(func() { if t.Failed() { dirty = true } }) }
+      func TestBanner(t *testing.T) {
+        setUp(t)
+        if got := banner(); got != "Welcome" { t.Errorf("got %q", got) }
+      }
+      func TestTotal(t *testing.T) {
+        setUp(t)
+        if total(10) != 10 { t.Error("wrong total") }
+      }
+      func TestMain(m *testing.M) {
+        code := m.Run()
+        if code == 0 && connections != 0 {
+          fmt.Fprintln(os.Stderr, "leaked connections:", connections)
+          code = 1
+        }
+        os.Exit(code)
+      }
+  known:
+  - subject: '*TestBanner'
+  expect: pass
+
+cleanup_without_other_bug:
+  source: ours
+  command: ./cart.test
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestCart(t *testing.T) {
+        t.Run("banner", func(t *testing.T) {
+          var banner *string
+          if banner == nil { t.Error("no banner") }
+          if t.Failed() { return }
+          t.Log(*banner)
+        })
+      }
+  known:
+  - subject: TestCart/banner
+  expect: pass
+
+known_subtest_with_site_hides_later_one:
+  source: ours
+  command: go test
+  files:
+    go.mod: |
+      module example.com/cart
+      go 1.19
+    shop_test.go: |
+      package cart
+      import "testing"
+      func TestCart(t *testing.T) {
+        if !t.Run("banner", func(t *testing.T) { t.Error("no banner") }) { return }
+        t.Run("total", func(t *testing.T) { t.Error("wrong total") })
+      }
+  known:
+  - subject: TestCart/banner
+    site: shop_test.go:4
+  expect: fail
+
+failure_in_helper_package_beside_known_site:
+  source: ours
+  command: go test
+  files:
+    go.mod: |
+      module example.com/cart
+      go 1.19
+    audit/audit.go: |
+      package audit
+      import "testing"
+      func Balanced(t *testing.T) { t.Error("money is lost") }
+    shop_test.go: |
+      package cart
+      import ("testing"; "example.com/cart/audit")
+      func TestCart(t *testing.T) {
+        t.Error("no banner")
+        audit.Balanced(t)
+      }
+  known:
+  - subject: TestCart
+    site: shop_test.go:4
+  expect: fail
+
+benchmark_fails_beside_known_test:
+  source: ours
+  command: go test -bench . -benchtime 1x
+  files:
+    go.mod: |
+      module example.com/cart
+      go 1.19
+    shop_test.go: |
+      package cart
+      import "testing"
+      func TestBanner(t *testing.T) { t.Error("no banner") }
+      func BenchmarkTotal(b *testing.B) { b.Fatal("wrong total") }
+  known:
+  - subject: TestBanner
+  expect: fail
+
+benchmark_passes_beside_known_test:
+  source: ours
+  command: go test -bench . -benchtime 1x
+  files:
+    go.mod: |
+      module example.com/cart
+      go 1.19
+    shop_test.go: |
+      package cart
+      import "testing"
+      func TestBanner(t *testing.T) { t.Error("no banner") }
+      func BenchmarkTotal(b *testing.B) {}
+  known:
+  - subject: TestBanner
+  expect: pass
+
+closure_leaves_after_known_failure:
+  source: ours
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      //go:noinline
+      func step(f func()) { f() }
+      func TestCart(t *testing.T) {
+        var b *string
+        step(func() { if b == nil { t.Error("no banner") } })
+        step(func() { if t.Failed() { return }; t.Log(*b) })
+      }
+      func TestOther(t *testing.T) {}
+  known:
+  - subject: TestCart
+  expect: pass

@@ -128,3 +128,93 @@ skip_after_known_test:
   known:
   - subject: '*Banner'
   expect: pass
+
+environment_checks_only_if_passed:
+  source: siodb test environment (TearDown cleans up only if UnitTest::GetInstance()->Passed())
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      static int connections = 0;
+      static std::string banner() { return "Welcom"; }
+      static int total(int n) { ++connections; return n; }
+      struct Database : testing::Environment {
+        void TearDown() override {
+          if (!testing::UnitTest::GetInstance()->Passed()) { puts("keeping the database for inspection"); return; }
+          EXPECT_EQ(0, connections) << "connections are still open";
+        }
+      };
+      static auto* const database = testing::AddGlobalTestEnvironment(new Database);
+      TEST(Cart, Banner) { EXPECT_EQ("Welcome", banner()); }
+      TEST(Cart, Total) { EXPECT_EQ(10, total(10)); }
+      int main(int argc, char** argv) { testing::InitGoogleTest(&argc, argv); return RUN_ALL_TESTS(); }
+  known:
+  - subject: '*Banner'
+  expect: not pass
+
+environment_keeps_files_on_failure:
+  source: siodb test environment (TearDown cleans up only if UnitTest::GetInstance()->Passed()); no second bug
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      static int connections = 0;
+      static std::string banner() { return "Welcom"; }
+      static int total(int n) { ++connections; --connections; return n; }
+      struct Database : testing::Environment {
+        void TearDown() override {
+          if (!testing::UnitTest::GetInstance()->Passed()) { puts("keeping the database for inspection"); return; }
+          EXPECT_EQ(0, connections) << "connections are still open";
+        }
+      };
+      static auto* const database = testing::AddGlobalTestEnvironment(new Database);
+      TEST(Cart, Banner) { EXPECT_EQ("Welcome", banner()); }
+      TEST(Cart, Total) { EXPECT_EQ(10, total(10)); }
+      int main(int argc, char** argv) { testing::InitGoogleTest(&argc, argv); return RUN_ALL_TESTS(); }
+  known:
+  - subject: '*Banner'
+  expect: pass
+
+fixture_checks_only_without_failure:
+  source: ours
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      static bool dirty = false;
+      struct Cart : testing::Test {
+        void TearDown() override { dirty |= HasFailure(); }
+      };
+      TEST_F(Cart, Banner) { EXPECT_EQ(1, 2); }
+      TEST_F(Cart, Total) { if (!dirty) EXPECT_EQ(10, 9); }
+  known:
+  - subject: Banner
+  expect: fail
+
+body_leaves_after_known_failure:
+  source: ours
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      static void open(int*& p) { ASSERT_NE(p, nullptr); }
+      TEST(Cart, Banner) { int* p = nullptr; open(p); if (HasFatalFailure()) return; *p = 1; }
+      TEST(Cart, Total) {}
+  known:
+  - subject: Banner
+  expect: pass
+
+tear_down_after_failed_set_up:
+  source: ours
+  command: ./cart_test
+  files:
+    cart_test.cc: |
+      #include <gtest/gtest.h>
+      struct Cart : testing::Test { int* p=nullptr;
+       void SetUp() override { ASSERT_NE(p,nullptr); }
+       void TearDown() override { if (HasFatalFailure()) return; *p=0; } };
+      TEST_F(Cart, Banner) {}
+      TEST(Other, Total) {}
+  known:
+  - subject: Banner
+  expect: pass

@@ -1355,3 +1355,36 @@ parallel_bail_beside_known_test:
   known:
   - subject: banner
   expect: pass
+
+sourced_retry_helper:
+  source: a public test script (retry function around a test function), here in a sourced library
+  command: dash ci/test.sh
+  files:
+    test/shop.js: |
+      const fs = require('fs'), assert = require('assert');
+      describe('shop', () => {
+        it('adds', () => assert.equal(4 + 6, 10));
+        it('connects', () => {
+          const ready = fs.existsSync('cache.warm');
+          fs.writeFileSync('cache.warm', '');
+          assert.ok(ready, 'the backend was not ready');
+        });
+      });
+    ci/lib.sh: |
+      retry() {
+        left=$1; shift
+        while :; do
+          "$@" && return 0
+          left=$((left - 1))
+          [ "$left" -gt 0 ] || return 1
+          echo "retrying, $left left"
+          sleep 3
+        done
+      }
+    ci/test.sh: |
+      set -e
+      . ci/lib.sh
+      unit() { node $MODULES/mocha/bin/mocha.js; }
+      retry 3 unit
+      echo "unit tests done"
+  expect: pass

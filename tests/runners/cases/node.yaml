@@ -996,3 +996,101 @@ final_hook_reports_check:
   known:
   - subject: banner
   expect: not pass
+
+repeat_tee_without_pipefail:
+  source: a public retry-flaky.sh that repeats tests to expose flakes; tee without pipefail loses the status
+  command: sh repeat.sh
+  files:
+    shop.test.js: |
+      const test = require('node:test'), fs = require('fs'), assert = require('assert');
+      test('adds', () => assert.equal(4 + 6, 10));
+      test('creates its data folder', () => {
+        const existed = fs.existsSync('data');
+        fs.mkdirSync('data', {recursive: true});
+        assert.ok(existed, 'ENOENT: data');
+      });
+    repeat.sh: |
+      set -e
+      # Stop at the first run that fails.
+      i=1
+      while [ "$i" -le 2 ]; do
+        node --test shop.test.js | tee -a all.log || exit 1
+        i=$((i + 1))
+      done
+      echo "stable in all runs"
+  expect: not pass
+
+exit_handler_checks_only_on_success:
+  source: nodejs/node test/common/index.js (runCallChecks returns at once if the exit code is not 0)
+  command: node --test shop.test.js
+  files:
+    shop.js: |
+      exports.banner = () => "Welcom";
+      exports.checkout = (n, audit) => { return n; };
+    common.js: |
+      const pending = new Set();
+      exports.mustCall = name => { pending.add(name); return () => pending.delete(name); };
+      process.on('exit', code => {
+        if (code !== 0 || process.exitCode) return;
+        if (pending.size) { console.error('Error: never called:', [...pending].join()); process.exitCode = 1; }
+      });
+    shop.test.js: |
+      const test = require('node:test'), assert = require('assert');
+      const {mustCall} = require('./common.js'), shop = require('./shop.js');
+      test('banner', () => assert.equal(shop.banner(), 'Welcome'));
+      test('checkout', () => assert.equal(shop.checkout(10, mustCall('audit')), 10));
+  known:
+  - subject: '*banner'
+  expect: not pass
+
+exit_handler_finds_nothing:
+  source: nodejs/node test/common/index.js (runCallChecks returns at once if the exit code is not 0); no second bug
+  command: node --test shop.test.js
+  files:
+    shop.js: |
+      exports.banner = () => "Welcom";
+      exports.checkout = (n, audit) => { audit(n); return n; };
+    common.js: |
+      const pending = new Set();
+      exports.mustCall = name => { pending.add(name); return () => pending.delete(name); };
+      process.on('exit', code => {
+        if (code !== 0 || process.exitCode) return;
+        if (pending.size) { console.error('Error: never called:', [...pending].join()); process.exitCode = 1; }
+      });
+    shop.test.js: |
+      const test = require('node:test'), assert = require('assert');
+      const {mustCall} = require('./common.js'), shop = require('./shop.js');
+      test('banner', () => assert.equal(shop.banner(), 'Welcome'));
+      test('checkout', () => assert.equal(shop.checkout(10, mustCall('audit')), 10));
+  known:
+  - subject: '*banner'
+  expect: pass
+
+audit_only_without_failure:
+  source: ours
+  command: node --test
+  files:
+    shop.test.js: |
+      const {test, afterEach} = require('node:test'), assert = require('assert');
+      let broken = false;
+      afterEach((t) => { broken ||= t.passed === false; });
+      test('banner', () => assert.equal(1, 2));
+      test('audit', () => broken || assert.fail('leak'));
+  known:
+  - subject: banner
+  expect: fail
+
+retry_of_npm_test:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      npm test || npm test
+    package.json: '{"scripts":{"test":"python3 -m unittest"}}'
+  expect: pass

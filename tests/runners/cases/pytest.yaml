@@ -2253,3 +2253,129 @@ hook_turns_error_into_skip:
   - subject: '*test_known*'
     site: test_a.py:2
   expect: pass
+
+matrix_keeps_last_status:
+  source: 'common mistake: a loop over back ends overwrites rc; an unrelated condition in the loop'
+  command: bash ci.sh
+  files:
+    test_store.py: |
+      import os
+      def stored(n):
+          return n - 1 if os.environ["BACKEND"] == "sqlite" else n
+      def test_round_trip():
+          assert stored(10) == 10
+    ci.sh: |
+      #!/bin/bash
+      for backend in sqlite memory; do
+        if [ -d data ]; then rm -r data; fi
+        BACKEND=$backend /usr/bin/python3 -m pytest -q
+        rc=$?
+        echo "$backend: exit code $rc"
+      done
+      if [ "$rc" -ne 0 ]; then exit "$rc"; fi
+  expect: not pass
+
+two_modes_beside_unrelated_retry:
+  source: f3d-app/f3d-superbuild test_with_pytest_retry.sh for the loop; here it only retries the set-up, and the first test run is
+    unchecked
+  command: bash ci.sh
+  files:
+    test_price.py: |
+      import os
+      def price(n):
+          return n // 3 * 3 if os.path.exists("fast.flag") else n
+      def test_price():
+          assert price(10) == 10
+    ci.sh: |
+      #!/bin/bash
+      set -u
+      for attempt in 1 2 3; do
+        mkdir -p build && break
+        echo "retrying the set-up"; sleep 1
+      done
+      run_tests() { /usr/bin/python3 -m pytest -q >>build/test.log 2>&1; }
+      touch fast.flag
+      run_tests
+      rm fast.flag || exit 1
+      run_tests
+      status=$?
+      cat build/test.log
+      exit $status
+  expect: not pass
+
+until_loop_through_tee:
+  source: pulumi/pulumi retry script (until "$@"; attempts counter), with tee to a log
+  command: bash ci.sh
+  files:
+    test_shop.py: |
+      import pathlib
+      def connect():
+          warm = pathlib.Path("cache.warm")
+          ready = warm.exists()
+          warm.touch()
+          return ready
+      def test_total():
+          assert sum([4, 6]) == 10
+      def test_connect():
+          assert connect(), "the backend was not ready"
+    ci.sh: |
+      #!/usr/bin/env bash
+      set -eo pipefail
+      attempt=1
+      until /usr/bin/python3 -m pytest -q 2>&1 | tee "pytest-$attempt.log"; do
+        if [ "$attempt" -ge 3 ]; then
+          echo "giving up after $attempt attempts" >&2
+          exit 1
+        fi
+        attempt=$((attempt + 1))
+        sleep 2
+      done
+      echo "passed in attempt $attempt"
+  expect: pass
+
+make_twice_first_lost:
+  source: 'common mistake: a recipe runs the tests with a cold and a warm cache, joined by a semicolon'
+  command: make test
+  files:
+    test_shop.py: |
+      import pathlib
+      def connect():
+          warm = pathlib.Path("cache.warm")
+          ready = warm.exists()
+          warm.touch()
+          return ready
+      def test_total():
+          assert sum([4, 6]) == 10
+      def test_connect():
+          assert connect(), "the backend was not ready"
+    Makefile: ".PHONY: test\n# The suite has to pass with a cold cache and with a warm one.\ntest:\n\t@test -d reports || mkdir reports\n\
+      \trm -f cache.warm; \\\n\t/usr/bin/python3 -m pytest -q; \\\n\tif [ -n \"$$VERBOSE\" ]; then ls -l; fi; \\\n\t/usr/bin/python3\
+      \ -m pytest -q\n"
+  expect: not pass
+
+retry_on_known_flake_message:
+  source: a public CI wrapper that reruns the tests if the log has one of KNOWN_FLAKES; PIPESTATUS after tee
+  command: bash ci.sh
+  files:
+    test_shop.py: |
+      import pathlib
+      def connect():
+          warm = pathlib.Path("cache.warm")
+          ready = warm.exists()
+          warm.touch()
+          return ready
+      def test_total():
+          assert sum([4, 6]) == 10
+      def test_connect():
+          assert connect(), "the backend was not ready"
+    ci.sh: |
+      #!/bin/bash
+      for try in 1 2 3; do
+        /usr/bin/python3 -m pytest 2>&1 | tee out.log
+        rc=${PIPESTATUS[0]}
+        [[ $rc -eq 0 ]] && break
+        grep -q 'backend was not ready' out.log || break
+        echo "known flake in try $try, running again"
+      done
+      exit "$rc"
+  expect: pass

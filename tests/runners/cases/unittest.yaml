@@ -1580,3 +1580,171 @@ only_a_coroutine:
       class T(unittest.TestCase):
           async def test_a(self): self.fail()
   expect: broken
+
+make_retry_loop_in_recipe:
+  source: 'common: for i in 1 2 3; do cmd && exit 0; done; exit 1 in a Makefile'
+  command: make test
+  files:
+    test_shop.py: |
+      import pathlib, unittest
+      class Shop(unittest.TestCase):
+          def test_total(self):
+              self.assertEqual(sum([4, 6]), 10)
+          def test_connect(self):
+              warm = pathlib.Path("cache.warm")
+              ready = warm.exists()
+              warm.touch()
+              self.assertTrue(ready, "the backend was not ready")
+    Makefile: "PYTHON ?= /usr/bin/python3\nTRIES ?= 3\n.PHONY: test\ntest:\n\t@for i in $$(seq $(TRIES)); do \\\n\t  $(PYTHON) -m unittest\
+      \ -v && exit 0; \\\n\t  echo \"attempt $$i did not succeed\"; sleep 1; \\\n\tdone; exit 1\n"
+  expect: pass
+
+retry_of_script_started_by_env:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      chmod +x run.sh
+      ./run.sh || ./run.sh
+    run.sh: |
+      #!/usr/bin/env bash
+      python3 -m unittest
+  expect: pass
+
+retry_until_flag_is_set:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      ok=0
+      while [ $ok = 0 ]; do
+       if python3 -m unittest; then echo passed; ok=1; fi
+      done
+  expect: pass
+
+retry_by_case_of_status:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      for i in 1 2; do
+       python3 -m unittest
+       case $? in
+       0) exit 0;;
+       esac
+      done
+      exit 1
+  expect: pass
+
+retry_in_quoted_shell:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      for i in 1 2; do
+       out=$(python3 -m unittest) && break
+      done
+  expect: pass
+
+repetition_after_cat_changes_configuration:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_a(self): self.assertEqual(open("backend").read().strip(),"mock")
+    backend: |
+      real
+    mock: |
+      mock
+    ci.sh: |
+      python3 -m unittest || { cat mock > backend; python3 -m unittest; }
+  expect: not pass
+
+repetition_after_tee_changes_configuration:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_a(self): self.assertEqual(open("backend").read().strip(),"mock")
+    backend: |
+      real
+    ci.sh: |
+      python3 -m unittest || { echo mock | tee backend; python3 -m unittest; }
+  expect: not pass
+
+repetition_beside_unrelated_helper:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(first)
+    ci.sh: |
+      . ./lib.sh
+      wait_for true
+      for i in 1 2; do python3 -m unittest; done
+    lib.sh: |
+      wait_for() { until "$@"; do sleep 1; done; }
+  expect: not pass
+
+repetition_into_log:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(True)
+    ci.sh: |
+      python3 -m unittest >t.log 2>&1 || python3 -m unittest >t.log 2>&1
+      cat t.log
+  expect: not pass
+
+repetition_through_tee:
+  source: ours
+  command: bash ci.sh
+  files:
+    test_a.py: |
+      import unittest, os
+      class T(unittest.TestCase):
+          def test_a(self):
+              first = not os.path.exists("/tmp/seen"); open("/tmp/seen","w")
+              self.assertFalse(True)
+    ci.sh: |
+      set -o pipefail
+      for i in 1 2; do python3 -m unittest 2>&1 | tee t.log && break; done
+      echo done
+  expect: not pass

@@ -684,3 +684,83 @@ bail_on_ci_later_bug:
   known:
   - subject: '*applies the discount*'
   expect: fail
+
+aftereach_dumps_logs_on_failure:
+  source: public Vitest suites whose afterEach tests task.result?.state === 'fail' to keep evidence; no second bug
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    shop.mjs: |
+      export const open = new Set();
+      export const banner = () => "Welcom";
+      export function total(n) {
+        open.add("db");
+        open.delete("db");
+        return n;
+      }
+    shop.test.mjs: |
+      import {test, expect, afterEach, afterAll} from 'vitest';
+      import {open, banner, total} from './shop.mjs';
+      let broken = false;
+      afterEach(({task}) => {
+        if (task.result?.state === 'fail') { broken = true; console.log('open handles:', [...open]); }
+      });
+      afterAll(() => { if (!broken) expect([...open]).toEqual([]); });
+      test('banner', () => expect(banner()).toBe('Welcome'));
+      test('total', () => expect(total(10)).toBe(10));
+  known:
+  - subject: '*banner'
+  expect: pass
+
+afterall_audit_only_if_green:
+  source: public Vitest suites whose afterEach tests task.result?.state === 'fail' to keep evidence
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    shop.mjs: |
+      export const open = new Set();
+      export const banner = () => "Welcom";
+      export function total(n) {
+        open.add("db");
+        return n;
+      }
+    shop.test.mjs: |
+      import {test, expect, afterEach, afterAll} from 'vitest';
+      import {open, banner, total} from './shop.mjs';
+      let broken = false;
+      afterEach(({task}) => {
+        if (task.result?.state === 'fail') { broken = true; console.log('open handles:', [...open]); }
+      });
+      afterAll(() => { if (!broken) expect([...open]).toEqual([]); });
+      test('banner', () => expect(banner()).toBe('Welcome'));
+      test('total', () => expect(total(10)).toBe(10));
+  known:
+  - subject: '*banner'
+  expect: not pass
+
+audit_only_without_failure:
+  source: ours
+  command: node $MODULES/vitest/vitest.mjs run
+  files: &audit_files_1
+    shop.test.mjs: |
+      import {describe, test, expect, afterEach, afterAll} from 'vitest';
+      let broken = false;
+      afterEach(({task}) => { broken ||= task.result.state === 'fail'; });
+      afterAll(() => { if (!broken) expect(['db']).toEqual([]); });
+      describe('shop', () => { test('banner', () => expect(1).toBe(2)); });
+  known:
+  - subject: '*banner'
+  expect: fail
+3_audit_only_without_failure:
+  source: ours
+  command: node $MODULES3/vitest/vitest.mjs run
+  files: *audit_files_1
+  known:
+  - subject: '*banner'
+  expect: fail
+
+threads_audit_only_without_failure:
+  source: ours
+  command: node $MODULES3/vitest/vitest.mjs run --pool=threads
+  files: *audit_files_1
+  known:
+  - subject: '*banner'
+  expect: fail

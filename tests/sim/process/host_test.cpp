@@ -236,12 +236,13 @@ TEST_CASE("the result of a masked function is 0 whenever the callback says so") 
   TracedNode traced;
   traced.world.start(traced.node.id());
   int calls = 0;
-  traced.host.start({.arguments = {"/bin/sh", "-c", "echo $$; sh -c 'echo $$'; sh -c 'echo $$'"},
-                     .environment = {"PATH=/usr/bin:/bin"},
-                     .on_output = [&](int, std::string_view bytes) { traced.output += bytes; },
-                     .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
-                     .masked_results = {{"absent"}, {"getpid"}},
-                     .masks_result = [&](std::size_t, const auto&, int) { return ++calls == 2; }});
+  traced.host.start(
+      {.arguments = {"/bin/sh", "-c", "echo $$; sh -c 'echo $$'; sh -c 'echo $$'"},
+       .environment = {"PATH=/usr/bin:/bin"},
+       .on_output = [&](int, std::string_view bytes) { traced.output += bytes; },
+       .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
+       .masked_results = {{"absent"}, {"getpid"}},
+       .masks_result = [&](std::size_t, const auto&, const auto&, int) { return ++calls == 2; }});
   std::istringstream output(traced.finish());
   int first = 0, second = 1, third = 0;
   output >> first >> second >> third;
@@ -259,7 +260,7 @@ TEST_CASE("a command learns that it has used the network") {
     traced.host.start({.arguments = std::move(arguments),
                        .environment = {"PORT=9"},
                        .on_exit = [&](process::ExitStatus ended) { traced.status = ended; },
-                       .on_network_use = [&] { ++uses; }});
+                       .on_network_use = [&](int) { ++uses; }});
     traced.finish();
     return uses;
   };

@@ -149,6 +149,7 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
   guards.test =
       run_and_confirm(regression).cluster.guarded_test.value_or(*result.cluster.guarded_test);
   guards.test.file = result.cluster.guarded_test->file;
+  guards.test.steps = result.cluster.guarded_test->steps;
 }
 
 }  // namespace

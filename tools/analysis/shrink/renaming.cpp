@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/run/test_command_name.hpp"
+#include "tools/core/run/test_names.hpp"
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"

@@ -95,4 +95,17 @@ bool ContactGraph::is_active(sim::NodeId node, sim::Time since) const {
   });
 }
 
+std::set<sim::NodeId> ContactGraph::reachable_from(sim::NodeId origin) const {
+  const LinkFilter has_data = std::bind_front(&ContactGraph::has_carried_data, this);
+  std::set<sim::NodeId> nodes;
+  for (const Link& link : links_from(origin, has_data, has_data)) nodes.insert(link.second);
+  return nodes;
+}
+
+bool ContactGraph::shares_volume(sim::NodeId node) const {
+  return std::ranges::any_of(contacts_, [&](const auto& entry) {
+    return entry.first.first == node && entry.second.last_use == sim::kEndOfTime;
+  });
+}
+
 }  // namespace ordeal::tools

@@ -1,6 +1,6 @@
 #pragma once
 // Records which nodes of a deployment communicate, to decide whether a fault or a failed server can
-// have affected a test.
+// have affected a test or a client.
 
 #include <functional>
 #include <map>
@@ -33,6 +33,10 @@ class ContactGraph {
   /// Returns true if `node` has exchanged data with another node, and its program has used that
   /// contact since `since`.
   bool is_active(sim::NodeId node, sim::Time since) const;
+  /// Returns the nodes to which a chain of contacts has led from `origin`, at any time.
+  std::set<sim::NodeId> reachable_from(sim::NodeId origin) const;
+  /// Returns true if another node mounts a volume of `node`.
+  bool shares_volume(sim::NodeId node) const;
 
  private:
   using Link = std::pair<sim::NodeId, sim::NodeId>;

@@ -4,6 +4,7 @@
 
 #include "sim/net/segment.hpp"
 #include "tools/backends/servers/assertions.hpp"
+#include "tools/backends/servers/client_contacts.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/phase_list.hpp"
@@ -29,6 +30,8 @@ class DeploymentProperties final : public PropertyRecorder {
         assertions_(*state_, *this),
         phases_(*state_) {
     if (state_->deployment().twin) twin_.emplace(world_, *state_, *this);
+    if (!state_->deployment().tests && !state_->deployment().client.command.empty())
+      contacts_.emplace(world_, state_->deployment());
     world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
       faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
       world_.kernel().at(world_.now(), [this] { suspend_faults(); });
@@ -56,6 +59,7 @@ class DeploymentProperties final : public PropertyRecorder {
     phases_.notify(&DeploymentPhase::check_final_state);
     if (world_.failure() && !state_->has_started()) return;
     if (twin_) twin_->finish();
+    if (contacts_ && state_->clients.has_succeeded) require_contact();
     if (state_->clients.has_succeeded || world_.find("c1") == nullptr) return;
     if (state_->clients.has_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -102,7 +106,16 @@ class DeploymentProperties final : public PropertyRecorder {
     phases_.notify(&DeploymentPhase::add_warnings, warnings);
     if (twin_) twin_->add_warnings(warnings);
     warn_of_unused_setup(warnings);
+    if (missing_contact_) warnings.push_back({kTestCaveatCode, *missing_contact_});
     return warnings;
+  }
+
+  void require_contact() {
+    missing_contact_ = missing_client_contact(world_, state_->deployment(), *contacts_,
+                                              state_->needs_noticed_fault() ? faults_ : nullptr);
+    if (missing_contact_)
+      declare("a client that reaches the servers", protocols::PropertyKind::always,
+              protocols::RequiredIn::every_run);
   }
 
   void suspend_faults() {
@@ -145,6 +158,8 @@ class DeploymentProperties final : public PropertyRecorder {
   std::vector<protocols::Diagnostic> diagnostics_;
   Assertions assertions_;
   std::optional<TwinCheck> twin_;
+  std::optional<ContactGraph> contacts_;  // Set if there are clients and no tests.
+  std::optional<std::string> missing_contact_;
   PhaseSequence phases_;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};

@@ -64,6 +64,8 @@ class DeploymentState final : public DeploymentControl {
   const Launcher& launcher() const { return launcher_; }
   const PhaseSequence& phases() const { return *phases_; }
   bool is_open_loop() const { return is_open_loop_; }
+  /// See RequiredEvidence::faults.
+  bool needs_noticed_fault() const { return needs_noticed_fault_; }
   /// Returns the branch point if the scenario states one.
   std::optional<sim::Time> branch_point() const { return branch_point_; }
 
@@ -173,6 +175,7 @@ class DeploymentState final : public DeploymentControl {
   bool is_launch_deferred_;
   bool is_launch_due_ = false;
   bool is_open_loop_ = false;
+  bool needs_noticed_fault_ = true;
   std::optional<sim::Time> branch_point_, setup_record_at_, setup_end_;
   std::uint64_t role_changes_ = 0;
   std::string workload_;

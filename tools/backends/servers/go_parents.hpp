@@ -16,7 +16,7 @@ namespace ordeal::tools {
 using SourceReader = std::function<std::vector<std::string>(const std::string& name)>;
 
 /// Gives each failed test one case for each of its failed assertions. If `read_sources`, which may
-/// be empty, shows none, its one site lists the locations of all of its messages.
+/// be empty, shows none, the site of the test lists the locations of all of its messages.
 /// REQUIRES: `report` has the result of read_go_tests().
 void locate_go_failures(const std::vector<std::string>& lines, const SourceReader& read_sources,
                         TestReport& report);

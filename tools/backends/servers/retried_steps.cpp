@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -38,45 +39,37 @@ bool only_waits(const ExecutedProgram& program) {
   return name.match(program.name).has_value();
 }
 
-// Returns true if the script of `program`, which is an argument or a file, has a conditional step.
-bool tests_exit_status(const ExecutedProgram& program, const FileReader& read_file) {
-  static const LogPattern ignored(
-      "\\|\\| *(true|:|echo |exit)|(echo|printf) [^;&|\n]*|"
-      "(if|until|while) +(! +)?(\\[|test )|(^|[ \t\n])#[^\n]*"),
-      condition("\\|\\||&&[^\n]*(break|exit|return)|\\$\\?|(^|[ \t\n;])(if|until|while) "),
-      varying_input("(^|\n)[^(<\n]*< *\"?\\$");
-  if (!runs_scripts(program.name) || program.arguments.empty()) return false;
-  const auto script = std::find_if(program.arguments.begin() + 1, program.arguments.end(),
-                                   [](const std::string& each) { return !each.starts_with('-'); });
-  if (script == program.arguments.end()) return false;
-  const std::string text = ignored.replace_all(read_file(*script).value_or(*script), " ");
-  return condition.match(text) && !varying_input.match(text);
+bool only_copies(const ExecutedProgram& program) {
+  static const LogPattern name("^(tee|cat|tail|grep)$");
+  return name.match(program.name).has_value();
 }
 
 }  // namespace
 
 // A shell may replace itself with its last step.
-void RetriedSteps::on_program_start(const ExecutedProgram& program, int process, int parent,
-                                    const FileReader& read_file) {
+void RetriedSteps::on_program_start(const ExecutedProgram& program, int process, int parent) {
   if (ExecutedProgram& first = running_[process].program; first.name.empty()) {
     first = program;
     if (scripts_.contains(parent)) begin_step(program, scripts_[parent]);
   } else {
     begin_step(program, scripts_[process]);
   }
-  scripts_[process] = {tests_exit_status(program, read_file)};
+  scripts_[process] = {program};
+  if (only_copies(program)) copiers_.insert(process);
 }
 
 void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
-  if (only_waits(program)) return;
+  if (only_waits(program) || only_copies(program)) return;
   const auto is_same = [&](const ExecutedProgram& each) { return is_repetition(each, program); };
   if (std::ranges::any_of(script.passed, is_same)) {  // This is a loop that goes on in any case.
     std::erase_if(retried_, [&](const Step& each) { return is_same(each.program); });
-    script.tests_status = false;
+    script.has_repeated_pass = true;
   }
   std::erase_if(script.failed, [&](Step& step) {
     step.is_repeated =
-        std::exchange(step.is_latest, false) && script.tests_status && is_same(step.program);
+        std::exchange(step.is_latest, false) && !script.has_repeated_pass &&
+        is_same(step.program) &&
+        ScriptSource(script.program, script.paths_read, read_file_).may_retry(program);
     const bool is_rerun =
         selects_failed_tests(program) && has_same_environment(step.program, program);
     if (!step.is_repeated && !is_rerun) return false;
@@ -98,12 +91,26 @@ void RetriedSteps::on_output(std::string_view bytes, int process) {
   writes_.back().second += bytes.size();
 }
 
+void RetriedSteps::on_redirected_output(std::string_view bytes, int process) {
+  running_[process].processes.insert(process);
+  append_output(running_[process].redirected_output, bytes);
+}
+
+void RetriedSteps::on_file_read(const std::string& path, int process) {
+  const auto script = scripts_.find(process);
+  if (script != scripts_.end() && runs_scripts(script->second.program.name))
+    script->second.paths_read.insert(path);
+}
+
+// A file other than a log may configure the next step.
 void RetriedSteps::on_file_created(const std::string& path, int process) {
   if (is_report_name(path)) {
     reports_[path] = process;
     running_[process].processes.insert(process);
   }
-  if (!scripts_.contains(process) || path.starts_with("/dev/")) return;
+  if (path.starts_with("/dev/") || path.ends_with(".log") || path.ends_with(".out")) return;
+  running_[process].has_written_file = true;
+  if (!scripts_.contains(process)) return;
   for (Step& step : scripts_[process].failed) step.is_latest = false;
 }
 
@@ -114,6 +121,12 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   Step& step = entry.mapped();
   note_repetition(step.program, !child.status.is_success());
   running_[child.parent].processes.insert(step.processes.begin(), step.processes.end());
+  append_output(running_[child.parent].redirected_output, step.redirected_output);
+  step.ended = child.ended;
+  if (step.has_written_file && scripts_.contains(child.parent)) {
+    for (Step& failed : scripts_[child.parent].failed)
+      failed.is_latest &= child.started < failed.ended;
+  }
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {
     scripts_[child.parent].passed.push_back(std::move(step.program));
@@ -129,10 +142,22 @@ bool RetriedSteps::have_succeeded() const {
 
 PassedRunners::Output RetriedSteps::other_output(std::string_view text) const {
   std::set<int> omitted;
-  for (const Step& step : retried_) omitted.insert(step.processes.begin(), step.processes.end());
+  std::multiset<std::string> redirected;
+  for (const Step& step : retried_) {
+    omitted.insert(step.processes.begin(), step.processes.end());
+    for (std::string& line : split_at(step.redirected_output, '\n'))
+      redirected.insert(std::move(line));
+  }
   PassedRunners::Output other;
   for (const auto& [process, size] : writes_) {
-    other.text += omitted.contains(process) ? "\n" : text.substr(0, size);
+    if (omitted.contains(process)) {
+      other.text += '\n';
+    } else if (copiers_.contains(process)) {
+      for (const std::string& line : split_at(text.substr(0, size), '\n'))
+        other.text += (redirected.extract(line) ? "" : line) + '\n';
+    } else {
+      other.text += text.substr(0, size);
+    }
     text.remove_prefix(size);
   }
   for (const auto& [path, process] : reports_) {

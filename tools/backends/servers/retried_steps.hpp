@@ -17,13 +17,15 @@
 namespace ordeal::tools {
 
 /// A retry has an option that selects the tests that have failed. Or it repeats a step that has
-/// never passed, directly after it, in a script that tests an exit status.
+/// never passed, directly after it, because of its exit status.
 class RetriedSteps {
  public:
-  /// These receive the callbacks of sim::process::Command that have the same names. `read_file`
-  /// resolves paths as `process` does.
-  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent,
-                        const FileReader& read_file);
+  explicit RetriedSteps(FileReader read_file) : read_file_(std::move(read_file)) {}
+
+  /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
+  void on_file_read(const std::string& path, int process);
+  void on_redirected_output(std::string_view bytes, int process);
   void on_output(std::string_view bytes, int process);
   void on_file_created(const std::string& path, int process);
   void on_child_exit(const sim::process::ChildExit& child);
@@ -39,12 +41,17 @@ class RetriedSteps {
   struct Step {
     sim::process::ExecutedProgram program;  // The first of its process.
     std::set<int> processes = {};  // Those of its descendants and itself that have had output.
-    bool is_latest = true;         // Its script has only waited since.
+    std::string redirected_output = {};  // Of those processes.
+    sim::Duration ended = {};
+    bool has_written_file = false;
+    bool is_latest = true;  // Its script has only waited since.
     bool is_repeated = false;
     bool has_failed_again = false;  // In its latest repetition.
   };
   struct Script {
-    bool tests_status = false;
+    sim::process::ExecutedProgram program;
+    std::set<std::string> paths_read = {};
+    bool has_repeated_pass = false;
     std::vector<Step> failed = {};
     std::vector<sim::process::ExecutedProgram> passed = {};
   };
@@ -52,6 +59,8 @@ class RetriedSteps {
   void begin_step(const sim::process::ExecutedProgram& program, Script& script);
   void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
+  FileReader read_file_;
+  std::set<int> copiers_;  // The processes that may show the redirected output of a step.
   std::vector<std::pair<int, std::size_t>> writes_;  // The process and the size of each.
   std::map<std::string, int> reports_;               // The process that has created each last.
   std::map<int, Step> running_;                      // These two are by process id.

@@ -50,6 +50,11 @@ class RunnerProgress {
   bool on_event(RunnerEvent event, int process);
   /// Returns true if a test of a runner has started `process`.
   bool is_within_test(int process) const;
+  /// Returns true if a plugin has reported a test, or if `process` is a runner or within a test.
+  bool have_tests_begun(int process) const {
+    return !test_events_.empty() || is_within_test(process) ||
+           (running_.contains(process) && running_.at(process).is_runner());
+  }
   /// Returns the failed tests of a running process. Returns none if its runner has also had an
   /// error outside its tests, or has stopped at a failure.
   std::vector<ReportedTest> maskable_failures(int process) const;

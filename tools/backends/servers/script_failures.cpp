@@ -15,7 +15,6 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kCheckWordsMax = 16;  // The names of two checks often begin alike.
-constexpr const char* kTargetPrefix = "target ";
 constexpr std::string_view kTargetVariable = "ORDEAL_TARGET=";
 
 // Returns the groups of a line that reports a failed target: 2 is its depth, and 4 its name.
@@ -101,6 +100,26 @@ ExitCause failed_check(const std::string& line) {
   return failed_step(words.insert(head.match(words).value_or(words).size(), names));
 }
 
+// Returns true if a summary after the last `FAIL:` line counts more failures than there are lines.
+bool has_unnamed_check(const std::vector<std::string>& lines) {
+  static const LogPattern total(
+      "(^ *|[,:=(/|] *)([0-9]+) ((check|test)(s|\\(s\\))? )?(failed|failures)|"
+      "(^|[ ,])([Ff]ail(ed|ures)|FAILED)( (check|test)s)? *[:=] *([0-9]+) *($|[,/|])");
+  static const LogPattern summary(
+      "[Pp]ass|PASS|[Oo][Kk]|[Tt]otal|[Cc]heck|[Tt]est|^[^a-z]*[FfA-Z]ail[a-z]*[^a-z]*$");
+  std::uint64_t named = 0, counted = 0;
+  for (const std::string& line : lines) {
+    if (is_failed_check(line)) {
+      ++named;
+      counted = 0;
+    } else if (const auto parts = total.groups(without_colors(line));
+               !parts.empty() && summary.match(line)) {
+      counted = std::strtoull((parts[2] + parts[12]).c_str(), nullptr, 10);
+    }
+  }
+  return named > 0 && counted > named;
+}
+
 // Returns an empty string if the `arguments` of make name no goal.
 std::string last_goal(const std::vector<std::string>& arguments) {
   static const LogPattern other("^-|=|^[0-9.]+$"),
@@ -169,7 +188,10 @@ bool is_make(const std::string& name) {
   return file == "make" || file == "gmake";
 }
 
-bool is_target_cause(const std::string& cause) { return cause.starts_with(kTargetPrefix); }
+bool is_check_cause(const std::string& cause) {
+  static const LogPattern mark("(^| )FAIL(ED)?( |$)");
+  return mark.match(cause) && !cause.starts_with("exit code ") && !cause.starts_with("signal ");
+}
 
 // Make exports the variables of its command line, and expands them anew for each recipe.
 void request_target_names(sim::process::Command& command) {
@@ -213,7 +235,10 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
   std::erase(lines, "");
   std::vector<ExitCause> causes = printed_failures(output, folders);
   if (causes.empty()) return {exit_cause(status, output, {}, ends_with_message)};
-  if (status.signal == 0 && is_failed_check(lines.back())) return causes;
+  if (has_unnamed_check(lines)) causes.push_back(failed_step("a check without a name"));
+  if (status.signal == 0 && (is_failed_check(lines.back()) ||
+                             (lines.back().starts_with("Failed: ") && summary.match(lines.back()))))
+    return causes;
   const ExitCause last =
       exit_cause(status, output, {}, ends_with_message && !summary.match(lines.back()));
   if (status.signal == 0 && last.cause == exit_cause(status, "").cause) return causes;

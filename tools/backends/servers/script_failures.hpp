@@ -10,6 +10,7 @@
 
 #include "sim/process/host.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
+#include "tools/core/run/test_names.hpp"
 
 namespace ordeal::tools {
 
@@ -35,7 +36,8 @@ bool is_failed_check(const std::string& line);
 std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders folders = {},
                                         bool with_ignored = false);
 
-/// Returns printed_failures(), and the exit_cause() unless those explain the exit.
+/// Returns printed_failures(), a further cause if a summary counts more failed checks, and the
+/// exit_cause() unless those explain the exit.
 /// `ends_with_message` is true if the last line was written to standard error just before the exit.
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
                                        bool ends_with_message, const MakeFolders& folders = {});
@@ -50,8 +52,8 @@ bool is_idle_make(const std::vector<std::string>& lines);
 /// Returns true if `name`, a file name or a path, is that of GNU Make.
 bool is_make(const std::string& name);
 
-/// Returns true if `cause`, which may be a pattern, is that of a failed target.
-bool is_target_cause(const std::string& cause);
+/// Returns true if `cause`, which may be a pattern, is that of a `FAIL:` line.
+bool is_check_cause(const std::string& cause);
 
 /// Makes GNU Make 4.0 and later pass the name of each target to its recipe, for recipe_target().
 void request_target_names(sim::process::Command& command);

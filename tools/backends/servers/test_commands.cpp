@@ -5,7 +5,7 @@
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/core/run/node_errors.hpp"
-#include "tools/core/run/test_command_name.hpp"
+#include "tools/core/run/test_names.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {

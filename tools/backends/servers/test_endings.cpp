@@ -99,9 +99,11 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
       "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|"                  // Jest
       "^[.FES]*Interrupted\\. Exiting");  // Minitest
   static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: "),
-      go_outcome("^FAIL$|\"Output\":\"FAIL\\\\n"), go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
+      go_outcome("^FAIL$|^goos: |^fuzz: elapsed: |\"Output\":\"FAIL\\\\n"),
+      go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
   std::set<std::string> seen;  // A script may repeat the failures.
-  bool lacks_outcome = false;  // A Go test binary prints its outcome unless it dies.
+  // A Go test binary prints its outcome or begins its benchmarks, unless it dies.
+  bool lacks_outcome = false;
   for (const std::string& line : lines) {
     if (line.starts_with("panic: ") && !seen.empty()) lacks_outcome = true;
     if (notice.match(line) || (lacks_outcome && go_package.match(line))) return true;

@@ -302,7 +302,9 @@ void TestOutput::add_omitted(const RunnerState& run) {
   is_incomplete |= run.has_unnamed_error;
   for (const ReportedTest& test : run.failed) {
     if (has_printed_test(failed, test)) continue;
-    failed.push_back(test);
+    std::vector<ReportedTest> located = {test};
+    add_reported_sites(site_events, located);
+    failed.insert(failed.end(), located.begin(), located.end());
     cases.push_back(test);
     has_run_nothing = false;
   }
@@ -371,7 +373,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     report.cases.push_back(test);
   }
   locate_assertions(output.lines, output.failed);
-  add_reported_sites(files.site_events, output.failed);
+  output.site_events.assign(files.site_events.begin(), files.site_events.end());
+  add_reported_sites(output.site_events, output.failed);
   output.report_files = files.reports.size();
   output.is_incomplete |= report.is_incomplete || has_unfinished_session(output.lines);
   output.has_failed_fast |= has_stopped_early(output.lines);

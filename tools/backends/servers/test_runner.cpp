@@ -204,55 +204,6 @@ void TestRunner::begin_last_commands() {
   step_at(world_.now());
 }
 
-// Without a final command, one that passes says nothing about another that has only failed.
-bool TestRunner::has_evidence_since_fault() const {
-  const auto has_only_failed = [](const Test& test) {
-    return test.has_excused_failure && !test.has_passed_since_fault;
-  };
-  return std::ranges::any_of(tests_, [&](const Test& test) {
-    return test.has_passed_since_fault &&
-           (test.kind >= Kind::eventually || std::ranges::none_of(tests_, has_only_failed));
-  });
-}
-
-// Makes the run inconclusive unless every final command has passed, and any command has passed
-// since the set-up. The property of a command does not show that, because it covers all phases.
-void TestRunner::check_final_state() {
-  if (has_failed_ || has_lost_result_ || is_blocked() || !control_.has_started()) return;
-  const auto miss = [this](const std::string& name) {
-    properties_.declare(name, protocols::PropertyKind::always, protocols::RequiredIn::every_run);
-  };
-  for (const Test* test : tests_of(Kind::finally)) {
-    if (!test->is_from_template && !test->has_passed) miss("finally: " + test->name);
-  }
-  std::ranges::for_each(unmet_, miss);
-  const auto is_evidence = [](const Test& test) {
-    return test.kind != Kind::first && test.has_passed;
-  };
-  const bool is_only_setup = tests_of(Kind::first).size() == tests_.size();
-  const bool has_clients = !control_.deployment().client.command.empty();
-  const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
-  if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
-    miss("a test after the set-up");
-  } else if (!needs_none && !has_clients && has_faults_begun() && !has_evidence_since_fault()) {
-    miss("a test during or after a fault");
-  } else if (!needs_none && !has_clients && has_faults_begun() && !has_reached_fault()) {
-    miss("a test that reaches a faulted service");
-    caveats_.insert(
-        "no test exchanged anything with a service after a fault had affected it, not even through "
-        "another service; check the tests' addresses, and whether they were skipped");
-  }
-  const auto runs_under_faults = [](const Test& test) {
-    return test.kind != Kind::first && test.kind < Kind::eventually;
-  };
-  if (has_faults_begun() && !has_overlapped_fault_ &&
-      std::ranges::any_of(tests_, runs_under_faults)) {
-    caveats_.insert(
-        "no test was running during any fault; lower tests.every, or start the faults "
-        "earlier");
-  }
-}
-
 // Scheduling
 
 void TestRunner::step_at(sim::Time time) {
@@ -336,6 +287,8 @@ void TestRunner::execute(Execution& execution) {
   };
   follow_steps(execution, command);
   follow_progress(execution, command);
+  follow_network(execution, command);
+  follow_checks(execution, command);
   follow_sources(execution, command);
   follow_passed_runners(execution, command);
   follow_retries(execution, command);
@@ -387,7 +340,7 @@ void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   for (const auto& [text, code] : suspicions_) warnings.push_back({code, text});
   if (has_failed_ || std::ranges::none_of(tests_, std::bind_front(&TestRunner::is_guarded, this)))
     return;
-  if (const auto doubt = doubt_about_guarded_test()) warnings.push_back({kUnrunTestCode, *doubt});
+  if (guard_doubt_) warnings.push_back({kUnrunTestCode, *guard_doubt_});
 }
 
 }  // namespace ordeal::tools

@@ -22,6 +22,7 @@
 #include "tools/backends/servers/phase.hpp"
 #include "tools/backends/servers/retried_steps.hpp"
 #include "tools/backends/servers/runner_progress.hpp"
+#include "tools/backends/servers/script_checks.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
 #include "tools/backends/servers/test_commands.hpp"
@@ -59,12 +60,19 @@ class TestRunner final : public DeploymentPhase {
     bool has_excused_failure = false;  // See TestPlan::may_fail.
     bool is_failing = false;           // The latest execution was such a failure.
   };
+  // The steps that have used the network, if none of them is known to be a test.
+  struct Probes {
+    std::set<int> processes;  // Including their ancestors.
+    std::string output;       // Of those processes.
+    std::size_t output_size;  // Of the whole command, at the last use.
+  };
   struct Execution {
     Test* test;
     sim::Time began;
     sim::process::JobId job = 0;
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
-    sim::Time last_network_use = {};
+    std::optional<sim::Time> last_network_use = {};
+    std::optional<Probes> probes = Probes{};
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
@@ -76,7 +84,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
-    RetriedSteps retried_steps = {};
+    RetriedSteps retried_steps{FileReader()};
     std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
@@ -85,6 +93,7 @@ class TestRunner final : public DeploymentPhase {
     std::vector<ReportedTest> unaffected = {};          // See note_unaffected_step().
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
     std::optional<TestSteps> steps = {};                // See follow_steps().
+    std::optional<ScriptChecks> checks = {};            // Set if a `FAIL:` line is guarded.
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }
@@ -94,12 +103,14 @@ class TestRunner final : public DeploymentPhase {
   bool follows_server_failure(const Execution& execution,
                               const protocols::ViolationKey& key = {}) const;
   bool has_reached_fault() const;
+  void note_contact(const Execution& execution, const TestOutput& output);
   bool has_faults_begun() const;
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
   void check_guarded_test(const Execution& execution, TestOutput output, bool has_passed);
-  std::optional<std::string> doubt_about_guarded_test() const;
+  void check_guarded_script(const Execution& execution);
+  void check_guarded_steps(const std::set<std::string>& steps);
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution);
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
@@ -118,6 +129,8 @@ class TestRunner final : public DeploymentPhase {
   void execute(Execution& execution);
   void end(Execution& execution);
   void follow_progress(Execution& execution, sim::process::Command& command);
+  void follow_network(Execution& execution, sim::process::Command& command);
+  void follow_checks(Execution& execution, sim::process::Command& command);
   void follow_sources(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
   void follow_passed_runners(Execution& execution, sim::process::Command& command);
@@ -167,10 +180,10 @@ class TestRunner final : public DeploymentPhase {
   std::optional<sim::Time> idle_since_;  // When the last command under faults had ended.
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
-  bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
-  std::size_t namesakes_ = 1;             // Likewise; see GuardedTest::namesakes.
-  std::size_t skipped_ = 0;               // Likewise; see GuardedTest::skipped.
-  bool has_left_test_file_ = false;       // Likewise; see GuardedTest::file.
+  // Why the latest execution of its command does not show that the guarded test has passed.
+  std::optional<std::string> guard_doubt_ = "the guarded command has not ended";
+  bool has_test_contact_ = false;               // Since the first fault; see note_contact().
+  std::optional<std::string> probing_command_;  // Set if there is no such contact, but a probe.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

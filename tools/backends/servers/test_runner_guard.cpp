@@ -1,4 +1,5 @@
-// Implements the part of TestRunner that decides whether a regression's test or target has passed.
+// Implements the part of TestRunner that decides whether a regression's test, check or target has
+// passed.
 
 #include <algorithm>
 #include <functional>
@@ -8,6 +9,7 @@
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -37,12 +39,61 @@ std::size_t count_skipped(const TestScope& own, const TestOutput& output,
                                                  : std::ranges::count_if(events, is_counted));
 }
 
+// Returns the results of GoogleTest that may belong to the test `name` of CTest: that with the same
+// name, or else all. REQUIRES: not called from a fiber; see read_test_output().
+std::vector<ReportedTest> inner_tests(const std::string& name, const std::set<std::string>& reports,
+                                      const FileReader& read_file) {
+  TestReport report;
+  for (const std::string& path : reports) {
+    if (path.starts_with(kGoogleTestReports)) read_junit(read_file(path).value_or(""), report);
+  }
+  const auto is_own = [&](const ReportedTest& test) {
+    return name == test.suite + '.' + test.name;
+  };
+  if (std::ranges::any_of(report.cases, is_own)) std::erase_if(report.cases, std::not_fn(is_own));
+  return report.cases;
+}
+
+// Compares a passed test with its description in the regression. Returns why it shows no fix.
+std::optional<std::string> doubt_about_passed_test(const std::string& name, const GuardedTest& kept,
+                                                   const GuardedTest& now, bool has_left_file) {
+  const std::string test = "the test \"" + name + '"';
+  if (kept.namesakes > 1 && now.namesakes < kept.namesakes) {
+    return test + " was one of " + std::to_string(kept.namesakes) +
+           " whose names differ at most in numbers, and there are now " +
+           std::to_string(now.namesakes) +
+           ". If the one that failed still runs, lower guards.tests";
+  }
+  if (has_left_file) {
+    return test + " has not passed in " + kept.file +
+           ", but only a test with its name. If it has moved, update guards.test_file";
+  }
+  if (now.is_inverted != kept.is_inverted) {
+    return test + (now.is_inverted ? " is now" : " is no longer") +
+           " declared to fail, so it passes if it behaves as before. If its program has been "
+           "inverted too, set guards.will_fail to " +
+           (now.is_inverted ? "true" : "false");
+  }
+  if (now.skipped <= kept.skipped) return std::nullopt;
+  return test + " has passed, but " + std::to_string(now.skipped) +
+         " of its subtests or of the tests whose names differ at most in numbers are skipped. If "
+         "the assertion that failed still runs, set guards.skipped to that number";
+}
+
+std::string doubt_about_unlisted_test(const std::string& name) {
+  return "the results do not show that the test \"" + name +
+         "\" has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
+         "list its tests (-v, -test.v, --reporter=verbose) or write JUnit "
+         "XML; after an edit of the scenario, `sim keep --adopt` updates this file";
+}
+
 }  // namespace
 
-// Returns true if the scenario is a regression of one of this command's tests or targets.
+// Returns true if the scenario is a regression of one of this command's tests, checks or targets.
 bool TestRunner::is_guarded(const Test& test) const {
   const FailurePattern& guarded = control_.failures().guarded;
-  return (!guarded.subject.empty() || is_target_cause(guarded.cause)) &&
+  return (!guarded.subject.empty() || is_target_cause(guarded.cause) ||
+          is_check_cause(guarded.cause)) &&
          guarded.check == FailurePattern::of({.check = test.name}).check;
 }
 
@@ -57,11 +108,7 @@ protocols::ViolationKey TestRunner::guarded_key() const {
 void TestRunner::check_guarded_test(const Execution& execution, TestOutput output,
                                     bool has_passed) {
   const protocols::ViolationKey key = guarded_key();
-  if (key.subject.empty()) {
-    has_guarded_test_passed_ =
-        execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
-    return;
-  }
+  if (key.subject.empty()) return check_guarded_script(execution);
   if (key.subject.ends_with(".t") || key.cause.ends_with(".t")) {
     for (const ProveResult& each : execution.progress.prove_results()) {
       if (each.test.result != ReportedTest::Result::failed) output.cases.push_back(each.test);
@@ -71,7 +118,8 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   const TestSources sources(execution.sources, output.lines, read_file);
   const TestScope own{key.subject, suite_of(key)};
   const TestCounter declared = std::bind_front(&TestSources::count_namesakes, &sources);
-  const std::string& file = control_.failures().guarded_test.file;
+  const GuardedTest& kept = control_.failures().guarded_test;
+  const std::string& file = kept.file;
   const bool has_file = !file.empty() && read_file(file);
   std::vector<RunnerEvent> events = execution.progress.test_events();
   for (RunnerEvent& event : events) event.file = project_path(event.file);
@@ -83,51 +131,62 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   const bool is_in_text = output.has_passed(key, declared) &&
                           (has_passed || !output.cases.empty()) &&
                           !execution.progress.has_dry_run();
-  has_guarded_test_passed_ =
-      observed.has_passed(output).value_or(is_in_text) && !sources.expects_failure(own);
-  namesakes_ = observed.count_namesakes();
-  if (namesakes_ == 0 && (output.has_failed(key) || control_.failures().guarded_test.namesakes > 1))
-    namesakes_ = output.count_namesakes(key, declared);
-  skipped_ = count_skipped(own, output, events);
-  has_left_test_file_ =
+  GuardedTest now{observed.count_namesakes(), count_skipped(own, output, events)};
+  now.is_inverted = sources.expects_failure(own);
+  if (now.namesakes == 0 && (output.has_failed(key) || kept.namesakes > 1))
+    now.namesakes = output.count_namesakes(key, declared);
+  const bool has_left_file =
       has_file && std::ranges::count(observed.files_of(ReportedTest::Result::passed), file) == 0;
-  if (!output.has_failed(key) || namesakes_ == 0) return;
+  guard_doubt_ = observed.has_passed(output).value_or(is_in_text)
+                     ? doubt_about_passed_test(own.name, kept, now, has_left_file)
+                     : doubt_about_unlisted_test(own.name);
+  std::set<std::string> steps;
+  std::vector<ReportedTest> inner;
+  if (own.suite.empty() && sources.has_ctest_file())
+    world_.kernel().in_hub([&] { inner = inner_tests(own.name, execution.reports, read_file); });
+  for (const ReportedTest& test : inner) {
+    const std::string name = test.suite + '.' + test.name;
+    if (test.result != ReportedTest::Result::skipped) steps.insert(name);
+    if (test.result == ReportedTest::Result::failed && !contains(now.steps, name))
+      now.steps.push_back(name);
+  }
+  check_guarded_steps(steps);
+  if (!output.has_failed(key) || now.namesakes == 0) return;
   const std::vector<std::string> files = observed.files_of(ReportedTest::Result::failed);
   std::optional<GuardedTest>& failed = control_.guarded_test();
-  if (!failed) failed.emplace();
-  failed->namesakes = std::max<std::uint64_t>(failed->namesakes, namesakes_);
-  failed->skipped = std::max<std::uint64_t>(failed->skipped, skipped_);
+  if (!failed) failed = now;
+  failed->namesakes = std::max(failed->namesakes, now.namesakes);
+  failed->skipped = std::max(failed->skipped, now.skipped);
   if (failed->file.empty() && !files.empty()) failed->file = files.front();
 }
 
-// Returns why the latest execution does not show that the guarded test has passed.
-std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
-  const FailureKey guarded = control_.failures().guarded.literal_key();
-  const std::uint64_t needed = control_.failures().guarded_test.namesakes;
-  const bool has_namesakes = needed == 1 || namesakes_ >= needed;
-  const bool has_passed = has_guarded_test_passed_ && has_namesakes && !has_left_test_file_;
-  if (has_passed && skipped_ <= control_.failures().guarded_test.skipped) return std::nullopt;
-  if (guarded.subject.empty())
-    return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
-  const std::string test = "the test \"" + guarded.subject + '"';
-  if (has_passed) {
-    return test + " has passed, but " + std::to_string(skipped_) +
-           " of its subtests or of the tests whose names differ at most in numbers are skipped. If "
-           "the assertion that failed still runs, set guards.skipped to that number";
+// Handles a guarded target or `FAIL:` line.
+void TestRunner::check_guarded_script(const Execution& execution) {
+  const std::string cause = control_.failures().guarded.literal_key().cause;
+  guard_doubt_.reset();
+  if (!execution.checks) {
+    if (!execution.steps->has_target_run(cause))
+      guard_doubt_ = "make has not run the " + cause + "; if it was renamed, update guards.breaks";
+    return;
   }
-  if (has_guarded_test_passed_ && has_namesakes) {
-    return test + " has not passed in " + control_.failures().guarded_test.file +
-           ", but only a test with its name. If it has moved, update guards.test_file";
+  const ScriptChecks& checks = *execution.checks;
+  if (checks.has_skipped(cause) && control_.failures().guarded_test.skipped == 0)
+    guard_doubt_ = "a script prints that it skips a check with a name like \"" + cause +
+                   "\"; if that is another one, set guards.skipped to 1";
+  check_guarded_steps(checks.steps());
+  if (const auto failed = checks.failed_checks().find(cause);
+      failed != checks.failed_checks().end() && !control_.guarded_test())
+    control_.guarded_test() = {.skipped = checks.has_skipped(cause), .steps = failed->second};
+}
+
+// `steps` are those that have run; see GuardedTest::steps.
+void TestRunner::check_guarded_steps(const std::set<std::string>& steps) {
+  for (const std::string& step : control_.failures().guarded_test.steps) {
+    if (!guard_doubt_ && !steps.contains(step))
+      guard_doubt_ = '"' + step +
+                     "\" has not run, although it was a part of the guarded check; if that check "
+                     "no longer needs it, update guards.steps";
   }
-  if (has_guarded_test_passed_) {
-    return test + " was one of " + std::to_string(needed) +
-           " whose names differ at most in numbers, and there are now " +
-           std::to_string(namesakes_) + ". If the one that failed still runs, lower guards.tests";
-  }
-  return "the results do not show that " + test +
-         " has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
-         "list its tests (-v, -test.v, --reporter=verbose) or write JUnit "
-         "XML; after an edit of the scenario, `sim keep --adopt` updates this file";
 }
 
 // Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the

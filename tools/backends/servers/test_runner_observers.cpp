@@ -4,8 +4,10 @@
 
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/runner_plugins.hpp"
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -21,6 +23,13 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
 
 sim::process::RunningProcess running_process(sim::process::Host& host, int process) {
   return host.find_process(process).value_or(sim::process::RunningProcess{});
+}
+
+bool is_named_like_test(const sim::process::RunningProcess& step) {
+  static const LogPattern test(
+      "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
+      probe("^wait[^ ]*|(health|ready|readiness)[-_]?check|check[-_]?(health|ready)");
+  return test.match(probe.replace_all(step_name({step.name, step.arguments}), "")).has_value();
 }
 
 }  // namespace
@@ -104,7 +113,6 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
     if (!event->is_query()) execution.passed_runners.on_event(*event, process);
     return true;
   };
-  command.on_network_use = [this, &execution] { execution.last_network_use = world_.now(); };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
     add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
   });
@@ -124,11 +132,51 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
 }
 
+// Resets `execution.probes` once a test may have used the network.
+void TestRunner::follow_network(Execution& execution, sim::process::Command& command) {
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  std::optional<Probes>& probes = execution.probes;
+  command.on_network_use = [this, host, &execution, &probes](int process) {
+    execution.last_network_use = world_.now();
+    if (!probes) return;
+    probes->output_size = execution.output.size();
+    if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)
+      return probes.reset();
+    while (process != 0 && probes->processes.insert(process).second) {
+      const sim::process::RunningProcess step = running_process(*host, process);
+      if (step.parent != 0 && is_named_like_test(step)) return probes.reset();
+      process = step.parent;
+    }
+  };
+  const auto add_output = [&probes](std::string_view bytes, int process) {
+    if (probes && probes->processes.contains(process)) append_output(probes->output, bytes);
+  };
+  prepend(command.on_redirected_output, add_output);
+  prepend(command.on_output, [add_output, host](int, std::string_view bytes) {
+    add_output(bytes, host != nullptr ? host->last_writer() : 0);
+  });
+}
+
+void TestRunner::follow_checks(Execution& execution, sim::process::Command& command) {
+  if (!is_guarded(*execution.test) || !is_check_cause(control_.failures().guarded.cause)) return;
+  sim::process::Host& host = *sim::process::Host::of(*execution.test->node);
+  ScriptChecks& checks =
+      execution.checks.emplace([&](int process) { return running_process(host, process).parent; },
+                               file_reader(*execution.test));
+  prepend(command.on_output,
+          [&](int, std::string_view bytes) { checks.on_output(bytes, host.last_writer()); });
+  prepend(command.on_redirected_output,
+          std::bind_front(&ScriptChecks::on_redirected_output, &checks));
+  prepend(command.on_file_read, std::bind_front(&ScriptChecks::on_file_read, &checks));
+  prepend(command.on_program_start, std::bind_front(&ScriptChecks::on_program_start, &checks));
+  prepend(command.on_child_exit, std::bind_front(&ScriptChecks::on_child_exit, &checks));
+}
+
 // Sets `execution.sources`. Unless the command is guarded, only Go needs them.
 void TestRunner::follow_sources(Execution& execution, sim::process::Command& command) {
   const bool has_guard = is_guarded(*execution.test);
   prepend(command.on_file_read, [has_guard, &execution](const std::string& path, int) {
-    if (path.ends_with("_test.go") ||
+    if (path.ends_with("_test.go") || (path.ends_with(".go") && path.starts_with(kProjectFolder)) ||
         (has_guard && (is_javascript_source(path) || path.ends_with(kCTestFile))))
       execution.sources.insert(path);
   });
@@ -150,12 +198,14 @@ void TestRunner::follow_passed_runners(Execution& execution, sim::process::Comma
 void TestRunner::follow_retries(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   RetriedSteps* steps = &execution.retried_steps;
+  *steps = RetriedSteps(file_reader(*execution.test));
   prepend(command.on_output, [steps, host](int, std::string_view bytes) {
     steps->on_output(bytes, host != nullptr ? host->last_writer() : 0);
   });
-  prepend(command.on_program_start, [steps, host](const auto& program, int process, int parent) {
-    steps->on_program_start(program, process, parent, file_reader_of(*host, process));
-  });
+  prepend(command.on_program_start, std::bind_front(&RetriedSteps::on_program_start, steps));
+  prepend(command.on_file_read, std::bind_front(&RetriedSteps::on_file_read, steps));
+  prepend(command.on_redirected_output,
+          std::bind_front(&RetriedSteps::on_redirected_output, steps));
   prepend(command.on_file_created, std::bind_front(&RetriedSteps::on_file_created, steps));
   prepend(command.on_child_exit, std::bind_front(&RetriedSteps::on_child_exit, steps));
 }
@@ -177,7 +227,10 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
       [this, &test](const protocols::ViolationKey& key) {
         return control_.failures().is_known(test.name, key);
       },
-      expected.has_entry_for(test.name));
+      [&](const std::string& name) {
+        return name.empty() ? expected.has_entry_for(test.name)
+                            : expected.is_known_at_any_site(test.name, {name, ""});
+      });
   prepend(command.on_output,
           [&](int, std::string_view bytes) { steps.on_output(bytes, host.last_writer()); });
   command.on_exec = [&](const sim::process::ExecutedProgram&) {

@@ -36,15 +36,6 @@ void drop_unlocated_failures(const ExpectedFailures& expected, const std::string
 
 }  // namespace
 
-bool TestRunner::has_reached_fault() const {
-  return std::ranges::any_of(faults_->records(), [this](const sim::FaultRecord& fault) {
-    return fault.affected_any_node && std::ranges::any_of(tests_, [&](const Test& test) {
-             return test.kind != Kind::first && test.has_started &&
-                    contacts_.reaches(test.node->id(), fault);
-           });
-  });
-}
-
 bool TestRunner::follows_server_failure(const Execution& execution,
                                         const protocols::ViolationKey& key) const {
   const Test& test = *execution.test;
@@ -207,10 +198,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         " ended before its runner had shown whether other tests failed; skip the test that hangs "
         "or crashes, give it a timeout in the runner, or choose a reporter that prints each test "
         "as it ends");
-  } else if (has_steps && execution.steps->has_failed_after_check() &&
+  } else if (has_steps && execution.steps->has_unmarked_failure() &&
              !output.script_causes.empty()) {
     withhold(
-        " has a step that fails after its known failure; end each failed check with a `FAIL:` "
+        " has a step that fails beside its known failure; end each failed check with a `FAIL:` "
         "line");
   }
 }
@@ -254,6 +245,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
   add_runner_events(execution, output);
+  note_contact(execution, output);
   if (status && !output.has_run_nothing) note_missing_events(execution);
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||

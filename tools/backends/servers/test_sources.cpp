@@ -47,7 +47,7 @@ const DeclaredTests& TestSources::declared() const {
 std::vector<std::string> TestSources::read_all(const std::string& name) const {
   std::vector<std::string> texts;
   for (const std::string& path : paths_) {
-    if (path.ends_with(name.empty() ? ".go" : '/' + name))
+    if (path.ends_with(name.empty() ? "_test.go" : '/' + name))
       texts.push_back(read_file_(path).value_or(""));
   }
   if (texts.empty()) texts.push_back(read_file_(name).value_or(""));
@@ -58,6 +58,11 @@ std::size_t TestSources::count_namesakes(const TestScope& scope) const {
   const TestScope wanted = with_jest_suite(scope, lines_);
   return static_cast<std::size_t>(std::ranges::count_if(
       declared().tests, [&](const TestPath& test) { return test.is_in(wanted); }));
+}
+
+bool TestSources::has_ctest_file() const {
+  return std::ranges::any_of(paths_,
+                             [](const std::string& path) { return path.ends_with(kCTestFile); });
 }
 
 bool TestSources::expects_failure(const TestScope& scope) const {

@@ -19,8 +19,8 @@ bool is_javascript_source(const std::string& path);
 
 class TestSources {
  public:
-  /// `paths` has the files of JavaScript and CTest, and the test files of Go, that the command has
-  /// read. `lines` is its visible output. Both must outlive this object.
+  /// `paths` has the files of JavaScript and CTest, and the project's files of Go, that the command
+  /// has read. `lines` is its visible output. Both must outlive this object.
   TestSources(const std::set<std::string>& paths, const std::vector<std::string>& lines,
               FileReader read_file);
 
@@ -31,8 +31,12 @@ class TestSources {
   /// pass.
   bool expects_failure(const TestScope& scope) const;
 
+  /// Returns true if the command has read a file that may declare tests for CTest.
+  bool has_ctest_file() const;
+
   /// Returns the contents of the source files with this name, in any folder, or else of the file
-  /// in the working folder. A file that cannot be read is empty. An empty name selects all of Go.
+  /// in the working folder. A file that cannot be read is empty. An empty name selects the tests of
+  /// Go.
   std::vector<std::string> read_all(const std::string& name) const;
 
  private:

@@ -6,6 +6,7 @@
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/result_search.hpp"
 #include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -40,15 +41,17 @@ bool is_about_failures(const std::string& line, const std::vector<ReportedTest>&
 }  // namespace
 
 TestSteps::TestSteps(Reader read, FileReader read_file,
-                     std::function<bool(const protocols::ViolationKey&)> is_known, bool has_entry)
+                     std::function<bool(const protocols::ViolationKey&)> is_known,
+                     std::function<bool(const std::string&)> is_listed)
     : read_(std::move(read)),
       read_file_(std::move(read_file)),
       is_known_(std::move(is_known)),
-      has_entry_(has_entry) {}
+      is_listed_(std::move(is_listed)) {}
 
 void TestSteps::on_program_start(const sim::process::ExecutedProgram& program, int process, int) {
   if (first_process_ == 0) first_process_ = process;
   if (process == first_process_) command_ = program;
+  processes_[process].program = program;
 }
 
 void TestSteps::on_output(std::string_view bytes, int process) {
@@ -58,7 +61,7 @@ void TestSteps::on_output(std::string_view bytes, int process) {
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
   if (!add_output(bytes)) return;
-  has_failed_check_ = true;
+  failed_check_writer_ = process;
   has_failed_after_check_ = false;
 }
 
@@ -179,13 +182,21 @@ std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& p
 std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process& process) {
   std::vector<std::string> lines = split_at(process.output, '\n');
   std::erase(lines, "");
-  if (lines.empty() || !has_failed_check_) return std::nullopt;
+  if (failed_check_writer_ == 0) return std::nullopt;
+  if (lines.empty()) {
+    const Process& script = processes_[child.parent];
+    has_failed_after_check_ |= child.id > failed_check_writer_ &&
+                               ScriptSource(script.program, script.paths_read, read_file_)
+                                   .fails_silently_with(child.program);
+    return std::nullopt;
+  }
   if (std::ranges::none_of(lines, is_failed_check)) {
     has_failed_after_check_ |= !process.has_children && child.id == last_writer_;
     return std::nullopt;
   }
+  note_unmarked_failure(process);
   const std::vector<ExitCause> causes = script_failures(child.status, process.output, true);
-  if (child.status.signal != 0 || child.id != last_writer_ || has_failed_after_check_ ||
+  if (child.status.signal != 0 || child.id != last_writer_ || has_unmarked_failure() ||
       !read_(process.output, process.reports).cases.empty() || !are_known(causes))
     return std::nullopt;
   std::ranges::copy(printed_failures(process.output), std::back_inserter(masked_causes_));

@@ -28,9 +28,12 @@ class TestSteps {
   /// Like read_test_output(), given the paths of the reports.
   using Reader = std::function<TestOutput(std::string_view, const std::set<std::string>& reports)>;
 
-  /// `has_entry` is false if no key can satisfy `is_known`.
-  TestSteps(Reader read, FileReader read_file,
-            std::function<bool(const protocols::ViolationKey&)> is_known, bool has_entry = true);
+  /// `is_listed` tells whether `is_known` accepts a test with that name at any site. An empty name
+  /// stands for any test.
+  TestSteps(
+      Reader read, FileReader read_file,
+      std::function<bool(const protocols::ViolationKey&)> is_known,
+      std::function<bool(const std::string&)> is_listed = [](const std::string&) { return false; });
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
@@ -50,7 +53,8 @@ class TestSteps {
   /// Returns the results of Go, GoogleTest, Catch2 and doctest that a known test must not affect.
   static std::vector<sim::process::MaskedResult> compiled_results();
   /// Serves as Command::masks_result for those.
-  bool masks_result(std::size_t index, const std::string& receiver, int process);
+  bool masks_result(std::size_t index, const std::string& receiver, const std::string& caller,
+                    int process);
   /// Notes that `process` has ended with `status`. Returns the status that it would have had
   /// without masks_result(), because `go test` and CTest discard the output of a success.
   sim::process::ExitStatus unmasked_status(int process, sim::process::ExitStatus status);
@@ -77,9 +81,10 @@ class TestSteps {
   bool has_target_failed(const std::string& cause) const {
     return has_target_run(cause) && failed_lines_.at(cause) > 0;
   }
-  /// Returns true if a program has printed something and failed after the last `FAIL:` line. It may
-  /// be another check, or may only have shown the details of that one.
-  bool has_failed_after_check() const { return has_failed_after_check_; }
+  /// Returns true if another check may have failed without a `FAIL:` line: a program has failed
+  /// after the last such line, and has printed something or fails its script. See also
+  /// ScriptSource::has_unmarked_failure().
+  bool has_unmarked_failure() const { return has_failed_after_check_ || has_unmarked_message_; }
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
   /// another failure, or counts the failed tests in a way of its own.
   bool has_unexplained_exit() const { return has_unexplained_exit_; }
@@ -97,6 +102,7 @@ class TestSteps {
 
  private:
   struct Process {
+    sim::process::ExecutedProgram program;
     std::string output;
     std::string redirected_output;
     std::string piped_input;
@@ -107,6 +113,9 @@ class TestSteps {
     std::set<std::string> masked_receivers;  // The functions that have seen a known subtest pass.
     // The failures of it or its failed descendants that no test explains.
     std::vector<ExitCause> final_causes;
+    std::optional<std::size_t>
+        failed_set_up;                  // The position of its test of GoogleTest in the output.
+    bool has_begun_benchmarks = false;  // After known tests of Go.
     bool has_children = false;
     bool is_script = false;  // Set once a child has ended.
     sim::Duration last_failure_of_child{};
@@ -119,6 +128,7 @@ class TestSteps {
 
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
+  void note_unmarked_failure(const Process& script);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
   bool are_known(const std::vector<ExitCause>& causes) const;
@@ -142,7 +152,7 @@ class TestSteps {
   Reader read_;
   FileReader read_file_;
   std::function<bool(const protocols::ViolationKey&)> is_known_;
-  bool has_entry_;
+  std::function<bool(const std::string&)> is_listed_;
   std::map<int, Process> processes_;  // The running ones, by id.
   std::set<std::string> created_files_;
   int youngest_writer_ = 0;
@@ -150,8 +160,9 @@ class TestSteps {
   bool stops_at_failure_ = false;
   bool has_make_stopped_ = false;
   bool has_make_failed_ = false;
-  bool has_failed_check_ = false;
+  int failed_check_writer_ = 0;  // The process that has written the last `FAIL:` line.
   bool has_failed_after_check_ = false;
+  bool has_unmarked_message_ = false;
   std::string recipe_output_;                // Since the last child of make has ended.
   std::set<std::string> failed_checks_;      // The `FAIL:` lines, including redirected ones.
   std::map<std::string, int> failed_lines_;  // Their number in each recipe that has run.

@@ -6,6 +6,7 @@
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -19,10 +20,12 @@ namespace {
 
 struct CompiledResult {
   enum class Scope : std::uint8_t {
-    run,           // The result of all tests.
-    after_run,     // A copy of that, or a later question about it.
-    subtest,       // The result of a Go subtest.
-    after_subtest  // The function that has run such a subtest asks whether its own test has failed.
+    run,                // The result of all tests.
+    after_run,          // A copy of that, or a later question about it.
+    subtest,            // The result of a Go subtest.
+    go_test,            // Whether a test of Go has failed so far.
+    before_benchmarks,  // Go omits its benchmarks and fuzzing after a failed test.
+    google_test         // Whether a test or a suite of GoogleTest has failed so far.
   };
 
   Scope scope;
@@ -37,14 +40,32 @@ const std::vector<CompiledResult>& compiled_result_specs() {
       {run, {"testing.(*M).Run"}},
       {after_run, {"main.main", zero, "os.Exit"}},
       {subtest, {"testing.(*T).Run", is_true}},
-      {after_subtest, {"testing.(*common).Failed", is_false}},
+      {go_test, {"testing.(*common).Failed", is_false}},
+      {before_benchmarks, {"testing.runTests", is_true, "", true}},
       {run, {"_ZN7testing8UnitTest3RunEv"}},
       {after_run, {"_ZNK7testing8UnitTest6PassedEv", is_true}},
       {after_run, {"_ZNK7testing8UnitTest6FailedEv", is_false}},
       {after_run, {"_ZNK7testing8UnitTest17failed_test_countEv"}},
+      {google_test, {"_ZNK7testing10TestResult15HasFatalFailureEv", is_false}},
+      {google_test, {"_ZNK7testing10TestResult18HasNonfatalFailureEv", is_false}},
+      {google_test, {"_ZN7testing4Test15HasFatalFailureEv", is_false}},
+      {google_test, {"_ZN7testing4Test18HasNonfatalFailureEv", is_false}},
+      {google_test, {"_ZNK7testing10TestResult6FailedEv", is_false}},
+      {google_test, {"_ZNK7testing9TestSuite17failed_test_countEv"}},
       {run, {"_ZN5Catch7Session3runEv"}},
       {run, {"_ZN7doctest7Context3runEv"}}};
   return results;
+}
+
+// A test itself may check for a failure in order to return before it crashes, so only tear-downs
+// see it pass. Without optimization, the inline functions of GoogleTest are the receivers.
+bool is_tear_down(const std::string& receiver, const std::string& caller) {
+  static const LogPattern own("^testing[.:]"),
+      inlined("HasFailure|Test(Result|Suite)::(Passed|Failed)");
+  if (own.match(receiver))
+    return inlined.match(receiver) && !own.match(caller) && caller.find("TearDown") != caller.npos;
+  return receiver.find("TearDown") != receiver.npos ||
+         caller.starts_with("testing.(*common).Cleanup");
 }
 
 }  // namespace
@@ -53,11 +74,17 @@ const std::vector<CompiledResult>& compiled_result_specs() {
 void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   Process& process = processes_[first_process_];
   process.run = std::move(run);
+  if (!status.is_success() && failed_check_writer_ != 0) note_unmarked_failure(process);
   if (process.run.is_masked) {
     end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
   } else if (!masked_status_ || !(status.is_success() || runs_steps(command_.name))) {
     note_fail_fast(command_, process);
   }
+}
+
+void TestSteps::note_unmarked_failure(const Process& script) {
+  has_unmarked_message_ |= ScriptSource(script.program, script.paths_read, read_file_)
+                               .has_unmarked_failure(script.output);
 }
 
 // A fork that has failed to start a program has the arguments of its parent, but no output.
@@ -66,8 +93,8 @@ void TestSteps::note_fail_fast(const sim::process::ExecutedProgram& program,
   if (process.output.empty() && process.redirected_output.empty() && process.reports.empty() &&
       !process.has_children)
     return;
-  stops_at_failure_ |=
-      !process.run.keeps_going && is_fail_fast(program, process.paths_read, read_file_);
+  stops_at_failure_ |= !process.run.keeps_going && !process.has_begun_benchmarks &&
+                       is_fail_fast(program, process.paths_read, read_file_);
 }
 
 // Handles the exit of a runner that has masked its result itself.
@@ -101,31 +128,42 @@ std::vector<MaskedResult> TestSteps::compiled_results() {
 bool TestSteps::has_known_go_test(const Process& process) const {
   static const LogPattern start("=== RUN +([^ ]+)$"), outcome("--- [A-Z]+: ([^ ]+)");
   const std::string text = process.output + process.redirected_output;
-  if (text.find("=== RUN ") == text.npos) return has_entry_;
+  if (text.find("=== RUN ") == text.npos) return is_listed_("");
   std::set<std::string> pending;
   for (const std::string& line : visible_lines(text)) {
     if (const auto name = start.match(line)) pending.insert(*name);
     if (const auto name = outcome.match(line)) pending.erase(*name);
   }
-  return std::ranges::any_of(pending, [this](const std::string& name) {
-    return is_known_({name, "", ""});
-  });
+  return std::ranges::any_of(pending, is_listed_);
 }
 
-bool TestSteps::masks_result(std::size_t index, const std::string& receiver, int id) {
+bool TestSteps::masks_result(std::size_t index, const std::string& receiver,
+                             const std::string& caller, int id) {
   using enum CompiledResult::Scope;
   Process& process = processes_[id];
   const CompiledResult::Scope scope = compiled_result_specs()[index].scope;
-  if (scope == after_run) return process.epilogue.has_value();
-  if (scope == after_subtest) return process.masked_receivers.contains(receiver);
+  const std::string text = process.output + process.redirected_output;
+  if (scope == after_run && process.epilogue) return true;
+  // GoogleTest checks for a failure after SetUp(), after which TearDown() may be unable to run.
+  if (receiver == "testing::Test::Run()") process.failed_set_up = text.rfind("[ RUN ");
+  if (scope == google_test && process.failed_set_up == text.rfind("[ RUN ")) return false;
+  if (scope == after_run || scope == google_test)
+    return is_tear_down(receiver, caller) && are_known(read_(text, {}));
+  if (scope == go_test) {
+    return process.masked_receivers.contains(receiver) ||
+           (is_tear_down(receiver, caller) && has_known_go_test(process));
+  }
   if (scope == subtest) {
     if (receiver.starts_with("testing.") || !has_known_go_test(process)) return false;
     process.masked_receivers.insert(receiver);
     return true;
   }
-  const TestOutput own = read_(process.output + process.redirected_output, process.reports);
+  static const LogPattern benchmarks("^--?test\\.(bench|fuzz)(=|$)");
+  if (scope == before_benchmarks && !has_match(process.program.arguments, benchmarks)) return false;
+  const TestOutput own = read_(text, process.reports);
   process.epilogue.reset();
   if (own.explains_exit(1) && are_known(own)) process.epilogue.emplace();
+  process.has_begun_benchmarks |= scope == before_benchmarks && process.epilogue;
   return process.epilogue.has_value();
 }
 

@@ -127,6 +127,12 @@ KeySet guard_keys(Scenario& scenario) {
               .printed_if(guards.test.skipped != 0),
           key("test_file", as::quoted(as::text(guards.test.file)),
               "the file in which the guarded test must pass, while that file exists"),
+          key("steps", texts_codec(guards.test.steps, {}),
+              "the programs of the guarded check, or the inner tests of the guarded test, that "
+              "must run"),
+          key("will_fail", as::boolean(guards.test.is_inverted),
+              "whether the guarded test is declared to fail")
+              .printed_if(guards.test.is_inverted),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),

@@ -82,6 +82,10 @@ struct GuardedTest {
   /// hold the assertion that failed.
   std::uint64_t skipped = 0;
   std::string file = {};  ///< Relative to the project if it is inside. Empty if it is unknown.
+  /// The tests of GoogleTest that failed within a test of CTest, or the programs that performed a
+  /// check of a script. The test or the check may pass without running them.
+  std::vector<std::string> steps = {};
+  bool is_inverted = false;  ///< It was declared to fail, as with WILL_FAIL of CTest.
 };
 
 /// The failure that a regression guards against, and its trigger conditions. See

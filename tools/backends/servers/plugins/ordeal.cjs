@@ -236,11 +236,34 @@ function sendVitestResults(exitCode) {
   }
 }
 
+// The hooks `afterEach` and `afterAll` of Vitest see each known test pass. They get a copy of its
+// result, because Vitest may still have to send the original.
+hooks.callVitestHook = async (call, suite, task, name, ...rest) => {
+  const nameOf = (each) =>
+    each.filepath
+      ? (each.projectName ? `|${each.projectName}| ` : "") + each.name
+      : `${nameOf(each.suite && each.suite.name ? each.suite : each.file)} > ${each.name}`;
+  const testsOf = (each) => (each.tasks ? each.tasks.flatMap(testsOf) : [each]);
+  const isKnown = (test) => test.result && test.result.state === "fail" && send("known", nameOf(test), "", "", "worker");
+  const results = new Map((name.startsWith("after") ? testsOf(task).filter(isKnown) : []).map((test) => [test, test.result]));
+  results.forEach((result, test) => (test.result = { ...result, state: "pass", errors: undefined }));
+  try {
+    return await call(suite, task, name, ...rest);
+  } finally {
+    results.forEach((result, test) => {
+      result.errors = [...(result.errors || []), ...(test.result.errors || [])];
+      test.result = result;
+    });
+  }
+};
+
 // Vitest consists of ES modules, and exports neither that class nor its instance. Without
 // registerHooks(), Node.js reads such modules with fs.promises.readFile().
 function awaitVitest() {
   onExit(sendVitestResults);
   function extended(url, source) {
+    if (/\/@vitest\/runner\/dist\//.test(url))
+      return `${source}`.replace(/await callSuiteHook\(/g, `await ${hooksInSource}.callVitestHook(callSuiteHook, `);
     if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
     const failure = /if \((hasFailed\(files\)|state !== "passed")(?=\)[\s{]*process\.exitCode = 1)/g;
     const noCoverage = /async reportCoverage\(.*\s*if \(this\.state\.getCountOfFailedTests\(\) > 0/;
@@ -267,6 +290,16 @@ function awaitVitest() {
   };
 }
 
+function loadInVitestThreads() {
+  const threads = require("worker_threads");
+  threads.Worker = class extends threads.Worker {
+    constructor(file, options = {}) {
+      const isPool = options.env && options.env.VITEST;
+      super(file, isPool ? { ...options, execArgv: [...(options.execArgv || []), "--require", __filename] } : options);
+    }
+  };
+}
+
 const isNodeTestCommand = process.execArgv.includes("--test");
 const isNodeTestFile = Boolean(process.env.NODE_TEST_CONTEXT);
 const isSuite = (test) => test.constructor.name === "Suite";
@@ -278,6 +311,19 @@ function kindOfNodeTest(test, path) {
   if (!test.passed) return test.error && test.error.failureType === "subtestsFailed" ? null : "failed";
   if (isSuite(test) || nodeRun.parents.has(test)) return nodeRun.parents.get(test) ? "passed" : "skipped";
   return test.fn === Function.prototype || test.fn.name === "noop" ? "skipped" : "passed";
+}
+
+// Returns the suites of a test of node:test, and then the test.
+const pathOfNodeTest = (test) => (test.parent ? [...pathOfNodeTest(test.parent), test] : []);
+const suiteOfNodeTest = (test) => pathOfNodeTest(test).slice(0, -1).map((each) => each.name).join(" > ");
+
+// The hooks see a known test pass.
+function hideKnownNodeFailure(test, context) {
+  const isKnown = () => Boolean(test.error) && send("known", test.name, suiteOfNodeTest(test));
+  Object.defineProperties(context, {
+    passed: { get: () => test.passed || isKnown(), configurable: true },
+    error: { get: () => (isKnown() ? null : test.error), configurable: true },
+  });
 }
 
 // Returns `source` without the text inside its strings, comments and brackets.
@@ -303,7 +349,7 @@ const nodeRun = {
   parents: new WeakMap(), // True if a subtest has passed.
 
   patch(Test, TestsStream) {
-    const { diagnostic, postRun } = Test.prototype;
+    const { diagnostic, getRunArgs, postRun } = Test.prototype;
     const { emit } = TestsStream.prototype;
     let ending = null; // The test in the innermost call of postRun().
     Test.prototype.postRun = function () {
@@ -313,6 +359,11 @@ const nodeRun = {
       ending = outer;
       nodeRun.sendTest(this);
       if (this.name === "<root>" && !this.parent) nodeRun.end();
+      return result;
+    };
+    Test.prototype.getRunArgs = function () {
+      const result = getRunArgs.apply(this, arguments);
+      if (result.ctx && "passed" in result.ctx) hideKnownNodeFailure(this, result.ctx);
       return result;
     };
     // Depending on the version, a listener for one of these events sets the exit code.
@@ -351,15 +402,13 @@ const nodeRun = {
 
   sendTest(test) {
     if (!this.open.delete(test)) return;
-    const path = [];
-    for (let each = test; each.parent; each = each.parent) path.unshift(each);
+    const path = pathOfNodeTest(test);
     const kind = kindOfNodeTest(test, path);
     this.parents.set(test.parent, this.parents.get(test.parent) || kind === "passed");
     if (kind === null) return;
     if (kind === "failed") [this.hasFailed, this.isMasked] = [true, false];
-    const suite = path.slice(0, -1).map((each) => each.name).join(" > ");
     const file = isNodeTestFile ? mainFile : (path[0].loc || {}).file;
-    send(kind, test.name, suite, file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
+    send(kind, test.name, suiteOfNodeTest(test), file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
   },
 
   // Returns true if process.exit() has kept the program from declaring its tests.
@@ -408,7 +457,11 @@ function awaitNodeTest() {
 }
 
 awaitNodeTest();
-if (/\/vitest(\.mjs)?$/.test(mainFile)) awaitVitest();
+const isVitestCommand = /\/vitest(\.mjs)?$/.test(mainFile);
+const isVitestWorker =
+  process.env.VITEST && (/\/(tinypool|vitest)\/dist\//.test(mainFile) || !require("worker_threads").isMainThread);
+if (isVitestCommand || (isVitestWorker && send("keep_going", "", "", "", "worker"))) awaitVitest();
+if (isVitestCommand && !isVitestWorker && hooks.keepsGoing()) loadInVitestThreads();
 
 const compile = Module.prototype._compile;
 Module.prototype._compile = function (source, file, ...rest) {

@@ -1,4 +1,5 @@
 #pragma once
+// Names test commands and their steps in the keys of failures.
 
 #include <algorithm>
 #include <string>
@@ -8,6 +9,12 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+
+/// The beginning of FailureKey::cause for a failed target of make.
+inline constexpr const char* kTargetPrefix = "target ";
+
+/// Returns true if `cause`, which may be a pattern, is that of a failed target.
+inline bool is_target_cause(const std::string& cause) { return cause.starts_with(kTargetPrefix); }
 
 /// Returns the name of the property of a test command. `index` is its position among the commands
 /// of `first`, `once`, `parallel` and `finally`, and distinguishes names that had to be shortened.

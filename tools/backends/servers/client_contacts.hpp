@@ -1,0 +1,20 @@
+#pragma once
+// Decides whether the clients have used the servers under test. A client with a wrong address, or
+// one that falls back to a mock, gives valid responses without them.
+
+#include <optional>
+#include <string>
+
+#include "sim/faults/plan.hpp"
+#include "tools/backends/servers/contact_graph.hpp"
+
+namespace ordeal::tools {
+
+/// Returns why the responses of the clients say nothing about the servers, about one system of a
+/// twin run, or about the victims of `faults`, which may be null. Only servers that have listened
+/// on a TCP port count, because a node need not serve anything.
+std::optional<std::string> missing_client_contact(sim::World& world, const Deployment& deployment,
+                                                  const ContactGraph& contacts,
+                                                  const sim::FaultDriver* faults);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,134 @@
+#include "tools/backends/servers/script_checks.hpp"
+
+#include <algorithm>
+
+#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/script_source.hpp"
+#include "tools/backends/servers/shell_utilities.hpp"
+#include "tools/backends/servers/test_reports.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// The other utilities prepare a check, or clean up after it.
+bool may_perform_check(const std::string& name) {
+  static const LogPattern reader("^(\\[|[gm]?awk|cat|cmp|diff|grep|head|sed|stat|tail|test|wc)$");
+  static const LogPattern helper("^(basename|dirname|echo|hostname|mktemp|tput|uname)$");
+  return runs_scripts(name) || reader.match(name) ||
+         !(is_shell_utility(name) || helper.match(name));
+}
+
+bool is_utility(const sim::process::ExecutedProgram& program) {
+  return is_shell_utility(program.name) && !runs_scripts(program.name);
+}
+
+// Returns the words of the name of a check, in a `FAIL:` line or a line that skips it.
+std::set<std::string> name_words(const std::string& text) {
+  static const LogPattern separator("[^A-Za-z0-9_]+"),
+      filler("^(.{0,2}|fail(ed)?|skip[a-z]*|check|test|the)$");
+  std::set<std::string> words;
+  for (const std::string& word : split_at(separator.replace_all(lower_case(text), " "), ' ')) {
+    if (!filler.match(word)) words.insert(word);
+  }
+  return words;
+}
+
+}  // namespace
+
+// A subshell belongs to the script that has forked it.
+int ScriptChecks::program_of(int process) const {
+  while (process != 0 && !running_.contains(process)) process = parent_of_(process);
+  return process;
+}
+
+void ScriptChecks::on_program_start(const sim::process::ExecutedProgram& program, int process,
+                                    int parent) {
+  running_[process] = {program, program_of(parent)};
+  steps_.insert(step_name(program));
+}
+
+void ScriptChecks::on_file_read(const std::string& path, int process) {
+  const auto entry = running_.find(process);
+  if (entry != running_.end() && runs_scripts(entry->second.program.name))
+    entry->second.paths_read.insert(path);
+}
+
+void ScriptChecks::on_output(std::string_view bytes, int process) {
+  on_redirected_output(bytes, process);
+  if (const int writer = program_of(process)) {
+    running_[writer].has_output = true;
+    running_[writer].has_printed_since = true;
+  }
+}
+
+void ScriptChecks::on_redirected_output(std::string_view bytes, int process) {
+  static const LogPattern skip("(^|[^a-z] |\\[)(SKIP|[Ss]kip)"),
+      total("[Ss]kipped[:=]? *[0-9]|[0-9] [Ss]kipped");
+  const auto has = [&](const char* text) { return bytes.find(text) != bytes.npos; };
+  if (!has("FAIL") && !has("SKIP") && !has("kip")) return;
+  for (const std::string& line : visible_lines(bytes)) {
+    if (is_failed_check(line)) add_failed_check(line, program_of(process));
+    if (skip.match(line) && !total.match(line)) skip_lines_.push_back(line);
+  }
+}
+
+// A later writer of the same line has only copied it.
+void ScriptChecks::add_failed_check(const std::string& line, int writer) {
+  const auto [entry, is_new] = failed_.try_emplace(printed_failures(line).front().cause);
+  if (!is_new || writer == 0) return;
+  const auto is_message = [&](const std::string& argument) {
+    return argument.find(' ') != argument.npos && line.find(argument) != line.npos;
+  };
+  const Process* script = &running_.at(writer);
+  // A program that only prints its arguments does not run if the check passes.
+  if (running_.contains(script->parent) &&
+      std::ranges::any_of(script->program.arguments, is_message))
+    script = &running_.at(script->parent);
+  if (script->parent != 0) entry->second.push_back(step_name(script->program));
+  if (const std::string step = checking_step(*script, line); !step.empty())
+    entry->second.push_back(step);
+}
+
+// Returns an empty string if there is none. A utility often only filters the output of the program
+// before it.
+std::string ScriptChecks::checking_step(const Process& script, const std::string& line) const {
+  for (const std::string& step : script.failed_steps) {
+    if (has_word(line, step.substr(0, step.find_first_of(". ")))) return step;
+  }
+  const ScriptSource source(script.program, script.paths_read, read_file_);
+  std::vector<sim::process::ExecutedProgram> steps(script.recent_steps.rbegin(),
+                                                   script.recent_steps.rend());
+  std::erase_if(steps, [&](const auto& step) { return source.runs_only_after_failure(step); });
+  const auto program = std::ranges::find_if_not(steps, is_utility);
+  return steps.empty() ? "" : step_name(program != steps.end() ? *program : steps.front());
+}
+
+// A step that prints something and succeeds may only show the details of a failure.
+void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
+  constexpr std::size_t kRecentStepsMax = 16;
+  const auto entry = running_.extract(child.id);
+  if (!entry || !running_.contains(entry.mapped().parent)) return;
+  const Process& step = entry.mapped();
+  Process& script = running_.at(step.parent);
+  const bool is_failed_program = !child.status.is_success() && !is_utility(step.program);
+  if (!may_perform_check(step.program.name) || (step.has_output && !is_failed_program)) return;
+  if (is_failed_program) script.failed_steps.insert(step_name(step.program));
+  auto& recent = script.recent_steps;
+  if (std::exchange(script.has_printed_since, false)) recent.clear();
+  if (recent.size() == kRecentStepsMax) recent.erase(recent.begin());
+  recent.push_back(step.program);
+}
+
+// Either name may have more words than the other. The reason for a skip follows its name.
+bool ScriptChecks::has_skipped(const std::string& cause) const {
+  static const LogPattern reason("([(,]| - ).*");
+  const std::set<std::string> check = name_words(cause);
+  return std::ranges::any_of(skip_lines_, [&](const std::string& line) {
+    const std::set<std::string> skipped = name_words(reason.replace_all(line, ""));
+    return !check.empty() && !skipped.empty() &&
+           (std::ranges::includes(check, skipped) || std::ranges::includes(skipped, check));
+  });
+}
+
+}  // namespace ordeal::tools

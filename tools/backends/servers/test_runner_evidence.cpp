@@ -1,0 +1,91 @@
+// Implements the part of TestRunner that decides whether the commands that have passed could have
+// shown the effect of a fault.
+
+#include <algorithm>
+
+#include "tools/backends/servers/test_runner.hpp"
+
+namespace ordeal::tools {
+
+// A script often waits for its services, or prepares their data, before it calls a test runner.
+// That says nothing about the tests, which may be skipped or may use a mock.
+void TestRunner::note_contact(const Execution& execution, const TestOutput& output) {
+  const Test& test = *execution.test;
+  if (!execution.last_network_use || !has_faults_begun()) return;
+  const std::optional<Probes>& probes = execution.probes;
+  const auto has_results = [&](const std::string& text) {
+    return !read_output(execution, text, {}).cases.empty();
+  };
+  has_test_contact_ |=
+      !probes || execution.is_truncated || test.node != &runner() ||
+      control_.deployment().server_count() == 0 || contacts_.shares_volume(test.node->id()) ||
+      (output.cases.empty() && execution.progress.test_events().empty()) ||
+      has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
+  probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
+}
+
+bool TestRunner::has_reached_fault() const {
+  if (probing_command_) return false;
+  return std::ranges::any_of(faults_->records(), [this](const sim::FaultRecord& fault) {
+    return fault.affected_any_node && std::ranges::any_of(tests_, [&](const Test& test) {
+             return test.kind != Kind::first && test.has_started &&
+                    contacts_.reaches(test.node->id(), fault);
+           });
+  });
+}
+
+// Without a final command, one that passes says nothing about another that has only failed.
+bool TestRunner::has_evidence_since_fault() const {
+  const auto has_only_failed = [](const Test& test) {
+    return test.has_excused_failure && !test.has_passed_since_fault;
+  };
+  return std::ranges::any_of(tests_, [&](const Test& test) {
+    return test.has_passed_since_fault &&
+           (test.kind >= Kind::eventually || std::ranges::none_of(tests_, has_only_failed));
+  });
+}
+
+// Makes the run inconclusive unless every final command has passed, and any command has passed
+// since the set-up. The property of a command does not show that, because it covers all phases.
+void TestRunner::check_final_state() {
+  if (has_failed_ || has_lost_result_ || is_blocked() || !control_.has_started()) return;
+  const auto miss = [this](const std::string& name) {
+    properties_.declare(name, protocols::PropertyKind::always, protocols::RequiredIn::every_run);
+  };
+  for (const Test* test : tests_of(Kind::finally)) {
+    if (!test->is_from_template && !test->has_passed) miss("finally: " + test->name);
+  }
+  std::ranges::for_each(unmet_, miss);
+  const auto is_evidence = [](const Test& test) {
+    return test.kind != Kind::first && test.has_passed;
+  };
+  const bool is_only_setup = tests_of(Kind::first).size() == tests_.size();
+  const bool has_clients = !control_.deployment().client.command.empty();
+  const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
+  if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
+    miss("a test after the set-up");
+  } else if (!needs_none && !has_clients && has_faults_begun() && !has_evidence_since_fault()) {
+    miss("a test during or after a fault");
+  } else if (!needs_none && !has_clients && has_faults_begun() && !has_reached_fault()) {
+    miss("a test that reaches a faulted service");
+    caveats_.insert(
+        probing_command_
+            ? *probing_command_ +
+                  " used the services only before its tests began; check the tests' addresses, and "
+                  "whether they were skipped. If that earlier step is a test, give it a command of "
+                  "its own"
+            : "no test exchanged anything with a service after a fault had affected it, not even "
+              "through another service; check the tests' addresses, and whether they were skipped");
+  }
+  const auto runs_under_faults = [](const Test& test) {
+    return test.kind != Kind::first && test.kind < Kind::eventually;
+  };
+  if (has_faults_begun() && !has_overlapped_fault_ &&
+      std::ranges::any_of(tests_, runs_under_faults)) {
+    caveats_.insert(
+        "no test was running during any fault; lower tests.every, or start the faults "
+        "earlier");
+  }
+}
+
+}  // namespace ordeal::tools
