@@ -35,7 +35,7 @@ std::optional<std::string> missing_client_contact(sim::World& world, const Deplo
   std::vector<sim::NodeId> servers, twins, originals, victims;
   for (sim::NodeId id{0}; id.value < world.node_count(); ++id.value) {
     const sim::process::Host* host = sim::process::Host::of(world.node(id));
-    if (id.value >= deployment.server_count()) {
+    if (id.value >= deployment.server_count() || world.node(id).name() == kTestRunner) {
       reached.merge(contacts.reachable_from(id));
     } else if (host != nullptr && !host->listened_ports().empty()) {
       servers.push_back(id);

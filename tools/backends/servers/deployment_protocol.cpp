@@ -30,8 +30,11 @@ class DeploymentProperties final : public PropertyRecorder {
         assertions_(*state_, *this),
         phases_(*state_) {
     if (state_->deployment().twin) twin_.emplace(world_, *state_, *this);
-    if (!state_->deployment().tests && !state_->deployment().client.command.empty())
-      contacts_.emplace(world_, state_->deployment());
+    // The commands of a template may run on the servers themselves.
+    if (const Deployment& deployment = state_->deployment();
+        !deployment.client.command.empty() &&
+        (!deployment.tests || deployment.tests->template_folder.empty()))
+      contacts_.emplace(world_, deployment);
     world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
       faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
       world_.kernel().at(world_.now(), [this] { suspend_faults(); });
@@ -158,7 +161,7 @@ class DeploymentProperties final : public PropertyRecorder {
   std::vector<protocols::Diagnostic> diagnostics_;
   Assertions assertions_;
   std::optional<TwinCheck> twin_;
-  std::optional<ContactGraph> contacts_;  // Set if there are clients and no tests.
+  std::optional<ContactGraph> contacts_;  // Set if there are clients.
   std::optional<std::string> missing_contact_;
   PhaseSequence phases_;
   sim::FaultDriver* faults_ = nullptr;
