@@ -279,19 +279,15 @@ void TestRunner::execute(Execution& execution) {
   };
   command.on_redirected_output = [&execution, host](std::string_view bytes, int process) {
     execution.make_folders.add(bytes, *host, process);
-    if (execution.steps) execution.steps->on_redirected_output(bytes, process);
   };
-  command.on_file_created = [&execution](const std::string& path, int process) {
+  command.on_file_created = [&execution](const std::string& path, int) {
     if (is_report_name(path)) execution.reports.insert(path);
-    if (execution.steps) execution.steps->on_file_created(path, process);
   };
   follow_steps(execution, command);
   follow_progress(execution, command);
   follow_network(execution, command);
-  follow_checks(execution, command);
   follow_sources(execution, command);
-  follow_passed_runners(execution, command);
-  follow_retries(execution, command);
+  follow_scripts(execution, command);
   request_test_report(command, execution.test->number, file_reader(*execution.test));
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&](sim::process::ExitStatus status) {

@@ -84,7 +84,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
-    RetriedSteps retried_steps{FileReader()};
+    RetriedSteps retried_steps{file_reader(*test)};
     std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
@@ -130,12 +130,10 @@ class TestRunner final : public DeploymentPhase {
   void end(Execution& execution);
   void follow_progress(Execution& execution, sim::process::Command& command);
   void follow_network(Execution& execution, sim::process::Command& command);
-  void follow_checks(Execution& execution, sim::process::Command& command);
+  void follow_scripts(Execution& execution, sim::process::Command& command);
   void follow_sources(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
-  void follow_passed_runners(Execution& execution, sim::process::Command& command);
   void mask_compiled_runners(Execution& execution, sim::process::Command& command);
-  void follow_retries(Execution& execution, sim::process::Command& command);
   bool is_listed(const Test& test, const ReportedTest& failed) const;
   bool accepts(const Execution& execution, const RunnerEvent& event, int process) const;
   void note_missing_events(const Execution& execution);

@@ -21,6 +21,24 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
   };
 }
 
+// Passes the callbacks of `command` to the member functions of `observer` that have their names.
+// `host` may be null.
+template <class Observer>
+void observe(sim::process::Command& command, sim::process::Host* host, Observer& observer) {
+  prepend(command.on_output, [&observer, host](int, std::string_view bytes) {
+    observer.on_output(bytes, host != nullptr ? host->last_writer() : 0);
+  });
+  prepend(command.on_redirected_output,
+          std::bind_front(&Observer::on_redirected_output, &observer));
+  prepend(command.on_program_start, std::bind_front(&Observer::on_program_start, &observer));
+  if constexpr (requires { &Observer::on_file_read; })
+    prepend(command.on_file_read, std::bind_front(&Observer::on_file_read, &observer));
+  if constexpr (requires { &Observer::on_file_created; })
+    prepend(command.on_file_created, std::bind_front(&Observer::on_file_created, &observer));
+  if constexpr (requires { &Observer::on_child_exit; })
+    prepend(command.on_child_exit, std::bind_front(&Observer::on_child_exit, &observer));
+}
+
 sim::process::RunningProcess running_process(sim::process::Host& host, int process) {
   return host.find_process(process).value_or(sim::process::RunningProcess{});
 }
@@ -157,19 +175,15 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
   });
 }
 
-void TestRunner::follow_checks(Execution& execution, sim::process::Command& command) {
-  if (!is_guarded(*execution.test) || !is_check_cause(control_.failures().guarded.cause)) return;
-  sim::process::Host& host = *sim::process::Host::of(*execution.test->node);
-  ScriptChecks& checks =
-      execution.checks.emplace([&](int process) { return running_process(host, process).parent; },
-                               file_reader(*execution.test));
-  prepend(command.on_output,
-          [&](int, std::string_view bytes) { checks.on_output(bytes, host.last_writer()); });
-  prepend(command.on_redirected_output,
-          std::bind_front(&ScriptChecks::on_redirected_output, &checks));
-  prepend(command.on_file_read, std::bind_front(&ScriptChecks::on_file_read, &checks));
-  prepend(command.on_program_start, std::bind_front(&ScriptChecks::on_program_start, &checks));
-  prepend(command.on_child_exit, std::bind_front(&ScriptChecks::on_child_exit, &checks));
+// Attaches the observers that only record what the processes do.
+void TestRunner::follow_scripts(Execution& execution, sim::process::Command& command) {
+  const Test& test = *execution.test;
+  sim::process::Host* host = sim::process::Host::of(*test.node);
+  observe(command, host, execution.passed_runners);
+  observe(command, host, execution.retried_steps);
+  if (!is_guarded(test) || !is_check_cause(control_.failures().guarded.cause)) return;
+  const auto parent_of = [host](int process) { return running_process(*host, process).parent; };
+  observe(command, host, execution.checks.emplace(parent_of, file_reader(test)));
 }
 
 // Sets `execution.sources`. Unless the command is guarded, only Go needs them.
@@ -180,34 +194,6 @@ void TestRunner::follow_sources(Execution& execution, sim::process::Command& com
         (has_guard && (is_javascript_source(path) || path.ends_with(kCTestFile))))
       execution.sources.insert(path);
   });
-}
-
-void TestRunner::follow_passed_runners(Execution& execution, sim::process::Command& command) {
-  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  PassedRunners* runners = &execution.passed_runners;
-  prepend(command.on_output, [runners, host](int, std::string_view bytes) {
-    runners->on_output(bytes, host != nullptr ? host->last_writer() : 0);
-  });
-  prepend(command.on_redirected_output,
-          std::bind_front(&PassedRunners::on_redirected_output, runners));
-  prepend(command.on_program_start, std::bind_front(&PassedRunners::on_program_start, runners));
-  prepend(command.on_file_created, std::bind_front(&PassedRunners::on_file_created, runners));
-  prepend(command.on_child_exit, std::bind_front(&PassedRunners::on_child_exit, runners));
-}
-
-void TestRunner::follow_retries(Execution& execution, sim::process::Command& command) {
-  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  RetriedSteps* steps = &execution.retried_steps;
-  *steps = RetriedSteps(file_reader(*execution.test));
-  prepend(command.on_output, [steps, host](int, std::string_view bytes) {
-    steps->on_output(bytes, host != nullptr ? host->last_writer() : 0);
-  });
-  prepend(command.on_program_start, std::bind_front(&RetriedSteps::on_program_start, steps));
-  prepend(command.on_file_read, std::bind_front(&RetriedSteps::on_file_read, steps));
-  prepend(command.on_redirected_output,
-          std::bind_front(&RetriedSteps::on_redirected_output, steps));
-  prepend(command.on_file_created, std::bind_front(&RetriedSteps::on_file_created, steps));
-  prepend(command.on_child_exit, std::bind_front(&RetriedSteps::on_child_exit, steps));
 }
 
 // Sets `execution.steps` if the scenario has known failures, or guards a target of make.
@@ -231,15 +217,12 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
         return name.empty() ? expected.has_entry_for(test.name)
                             : expected.is_known_at_any_site(test.name, {name, ""});
       });
-  prepend(command.on_output,
-          [&](int, std::string_view bytes) { steps.on_output(bytes, host.last_writer()); });
+  observe(command, &host, steps);
   command.on_exec = [&](const sim::process::ExecutedProgram&) {
     execution.last_exec = world_.now();
     execution.failed_before_exec = read_output(execution, execution.output, {}).failed;
   };
-  prepend(command.on_program_start, std::bind_front(&TestSteps::on_program_start, &steps));
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
-  prepend(command.on_file_read, std::bind_front(&TestSteps::on_file_read, &steps));
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
     const std::optional<int> code =
