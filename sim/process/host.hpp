@@ -100,6 +100,8 @@ class Host {
   virtual bool is_listening(std::uint16_t port) const = 0;
   /// Returns the TCP ports on which programs have listened, in any incarnation.
   virtual const std::set<std::uint16_t>& listened_ports() const = 0;
+  /// Returns true if a program has bound a UDP socket, in any incarnation.
+  virtual bool has_bound_udp_socket() const = 0;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
   /// "system call fanotify_init (refused)". These may affect the verdict.

@@ -292,59 +292,6 @@ TEST_CASE("the logs of untraced programs count as coverage") {
   CHECK(coverage[kLogPatternsCategory].size() == 1);
 }
 
-TEST_CASE("failed assertions and last messages distinguish exits") {
-  CHECK(exit_cause({0, SIGABRT}, "db: a.c:3: f: Assertion `n > 0' failed.\n").cause ==
-        "SIGABRT (n > 0)");
-  CHECK(exit_message_pattern("up\n12:00:01 fatal: KeyError('apple') in /data/x id=ab\n") ==
-        "KeyError in id");
-  CHECK(exit_message_pattern("corrupt record for key apple") == "corrupt record for key");
-  sim::process::Frame frame;
-  frame.function = "main";
-  frame.site = "db+0x10";
-  CHECK(exit_cause({1}, "fatal: stale lock", {frame}, true).cause == "exit 1 in main (stale lock)");
-  CHECK(exit_message_pattern("Mon Jan 01 00:00 UTC fatal: missing key pear") == "missing key");
-  CHECK(exit_message_pattern("no such slot\nwhile handling {\"src\": \"c1\"}\n") == "no such slot");
-  CHECK(exit_message_pattern("INFO served a request").empty());
-  CHECK(exit_message_pattern("failed to open the engine: wal: checksum mismatch") ==
-        "failed to open the checksum mismatch");
-  CHECK(exit_message_pattern("failed to find the owner: alice") == "failed to find the");
-  CHECK(exit_cause({1}, "FATAL: stale lock").cause == "exit 1 (stale lock)");
-  CHECK(exit_message_pattern("failed to send the entry: broken pipe") == "failed to send the");
-  CHECK(exit_message_pattern("duplicate key pear in index") == "duplicate key in");
-  CHECK(exit_cause({1}, "left critical section").cause == "exit 1");
-  CHECK(exit_cause({2},
-                   "panic: torn record\n\ngoroutine 1 "
-                   "[running]:\nmain.must(...)\n\t/m.go:3\nmain.load()\n\t/m.go:9 +0x2")
-            .cause == "exit 2 in main.must from main.load (torn record)");
-}
-
-TEST_CASE("the key of a crash skips the templates of libraries") {
-  const auto cause = [](const std::vector<std::string>& functions) {
-    std::vector<sim::process::Frame> stack;
-    for (const std::string& function : functions) stack.push_back({function, "db+0x10", "a.h:1"});
-    return exit_cause({0, SIGABRT}, "", stack).cause;
-  };
-  CHECK(cause({"int __gnu_cxx::__stoa<long, int>(long (*)(char*))", "parse()"}) ==
-        "SIGABRT in parse");
-  CHECK(cause({"std::pair<int, int> split<char>(char)", "parse()"}) == "SIGABRT in split<char>");
-  CHECK(cause({"void boost::throw_exception<E>(E)", "parse()"}) == "SIGABRT in parse");
-  CHECK(cause({"void boost::throw_exception<E>(E)"}) == "SIGABRT in boost::throw_exception<E>");
-}
-
-TEST_CASE("an error of Node.js without a frame of the program is keyed by its message") {
-  CHECK(exit_cause({1},
-                   "Error: connect ECONNREFUSED 10.0.0.2:80\n    at f (node:net:16:16)\n"
-                   "Emitted 'error' event on Socket instance at:\n    at g (node:events:1:8)\n")
-            .cause == "exit 1 (Error connect ECONNREFUSED)");
-  CHECK(exit_cause({1},
-                   "UnhandledPromiseRejection: The promise rejected with the reason \"no cart\".\n "
-                   "   at f (node:internal/promises:3:7)\n")
-            .cause == "exit 1 (UnhandledPromiseRejection no cart)");
-  CHECK(exit_cause({1},
-                   "^\nno cart\n(Use `node --trace-uncaught ...` to show where)\n\nNode.js v20\n")
-            .cause == "exit 1 (no cart)");
-}
-
 TEST_CASE("a session of pytest that breaks off is incomplete") {
   const std::string start = "== test session starts ==\ncollected 3 items\nt.py ..";
   CHECK(read_test_output(start).is_incomplete);

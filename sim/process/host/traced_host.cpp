@@ -115,6 +115,7 @@ class TracedHost final : public Host {
 
   void mask_exit_code(int child, int code) override { kernel_.tasks.masked_exits[child] = code; }
 
+  bool has_bound_udp_socket() const override { return system_.network.has_bound_udp_socket; }
   const std::set<std::uint16_t>& listened_ports() const override {
     return system_.network.listened_ports;
   }

@@ -39,6 +39,7 @@ struct NetworkStack {
   /// Unix sockets by their abstract name, or by the device and inode of their path.
   std::map<std::string, std::weak_ptr<Socket>> unix_names = {};
   std::set<std::uint16_t> listened_ports = {};  ///< See Host::listened_ports().
+  bool has_bound_udp_socket = false;
 };
 
 }  // namespace ordeal::sim::process

@@ -55,6 +55,7 @@ class UdpSocket final : public InetSocket {
   Result bind(const SocketName& name) override {
     const Result error = InetSocket::bind(name);
     if (error == 0) open();
+    network().has_bound_udp_socket |= error == 0;
     return error;
   }
 

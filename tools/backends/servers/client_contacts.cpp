@@ -37,7 +37,8 @@ std::optional<std::string> missing_client_contact(sim::World& world, const Deplo
     const sim::process::Host* host = sim::process::Host::of(world.node(id));
     if (id.value >= deployment.server_count() || world.node(id).name() == kTestRunner) {
       reached.merge(contacts.reachable_from(id));
-    } else if (host != nullptr && !host->listened_ports().empty()) {
+    } else if (host != nullptr && (!host->listened_ports().empty() ||
+                                   host->has_bound_udp_socket() || contacts.has_sent(id))) {
       servers.push_back(id);
       const std::string& group = deployment.group_of(id.value).name;
       if (deployment.twin)

@@ -11,9 +11,8 @@
 namespace ordeal::tools {
 
 /// Returns why the responses of the clients say nothing about the servers, about one system of a
-/// twin run, or about the victims of `faults`, which may be null. Only servers that have listened
-/// on a TCP port count, because a node need not serve anything. A contact of the tests also
-/// suffices.
+/// twin run, or about the victims of `faults`, which may be null. A node counts only if it has
+/// opened a port or has tried to reach another node. A contact of the tests also suffices.
 std::optional<std::string> missing_client_contact(sim::World& world, const Deployment& deployment,
                                                   const ContactGraph& contacts,
                                                   const sim::FaultDriver* faults);

@@ -96,10 +96,19 @@ bool ContactGraph::is_active(sim::NodeId node, sim::Time since) const {
 }
 
 std::set<sim::NodeId> ContactGraph::reachable_from(sim::NodeId origin) const {
-  const LinkFilter has_data = std::bind_front(&ContactGraph::has_carried_data, this);
+  const auto is_answered = [this](const Link& link) {
+    return has_carried_data(link) && has_acted({link.second, link.first}, sim::Time{});
+  };
   std::set<sim::NodeId> nodes;
-  for (const Link& link : links_from(origin, has_data, has_data)) nodes.insert(link.second);
+  for (const Link& link : links_from(origin, is_answered, is_answered)) nodes.insert(link.second);
   return nodes;
+}
+
+bool ContactGraph::has_sent(sim::NodeId node) const {
+  return std::ranges::any_of(contacts_, [&](const auto& entry) {
+    return entry.first.first == node && entry.second.last_sent &&
+           entry.second.last_use != sim::kEndOfTime;
+  });
 }
 
 bool ContactGraph::shares_volume(sim::NodeId node) const {

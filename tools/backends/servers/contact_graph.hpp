@@ -33,8 +33,11 @@ class ContactGraph {
   /// Returns true if `node` has exchanged data with another node, and its program has used that
   /// contact since `since`.
   bool is_active(sim::NodeId node, sim::Time since) const;
-  /// Returns the nodes to which a chain of contacts has led from `origin`, at any time.
+  /// Returns the nodes to which a chain of contacts has led from `origin`, at any time. The program
+  /// of each has sent or read data.
   std::set<sim::NodeId> reachable_from(sim::NodeId origin) const;
+  /// Returns true if `node` has sent data or a request to connect to another node.
+  bool has_sent(sim::NodeId node) const;
   /// Returns true if another node mounts a volume of `node`.
   bool shares_volume(sim::NodeId node) const;
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <csignal>
 #include <optional>
+#include <utility>
 
 #include "sim/process/command.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -21,8 +22,9 @@ struct SourceFrame {
 struct Traceback {
   std::vector<SourceFrame> frames;  // The innermost is first.
   std::string exception;
-  std::string message = {};  // Only from Python.
-  std::string heading = {};  // Otherwise, the line with the exception and its message.
+  std::string message = {};   // Only from Python.
+  bool is_of_thread = false;  // Python has reported the end of a thread, not of the process.
+  std::string heading = {};   // Otherwise, the line with the exception and its message.
 };
 
 struct FramePatterns {
@@ -43,9 +45,14 @@ struct FramePatterns {
       ")|/(lib/python[0-9.]*|node_modules|lib/ruby|gems|pkg/mod|\\.cargo)/|"
       "/go[-0-9.]*/src/[a-z]+/"};
   LogPattern foreign_binary{
-      "^(0x|ld-|(lib)?(c|m|pthread|stdc\\+\\+|c\\+\\+(abi)?|gcc_s|[a-z]*san|python|node|uv|ruby|"
-      "perl|php|lua|"
-      "java|jvm|jli|beam|coreclr|dotnet|(ba|da|z)?sh|busybox)([-.0-9][^+]*)?\\+0x)"};
+      "^(0x|ld-|lib(c|m|pthread|stdc\\+\\+|c\\+\\+(abi)?|gcc_s|[a-z]*san|python|node|uv|ruby|perl|"
+      "php|lua|"
+      "java|jvm|jli|coreclr)([-.0-9][^+]*)?\\+0x|"
+      "(python[23]?|(python|ruby|perl|php|php-fpm|lua)(-?[0-9]+\\.[^+]*)?|nodejs|java|beam(\\.smp)?"
+      "|dotnet|"
+      "(ba|da|z)?sh|busybox)\\+0x)"};
+  LogPattern node_function{"^(node|v8)::|^uv_"};
+  LogPattern perl{" at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"};
   // A static executable contains the C library, whose internal names are mostly reserved ones.
   LogPattern c_library_function{
       "^(__|_IO_|_int_|tcache_|_Unwind_|operator (new|delete))|"
@@ -66,6 +73,14 @@ const FramePatterns& frame_patterns() {
   return patterns;
 }
 
+// Removes the reports of Python about the errors that it ignores, as in `atexit` and `__del__`.
+std::string without_ignored_exceptions(std::string_view output) {
+  static const LogPattern report(
+      "(^|\n)Exception ignored [^\n]*\nTraceback [^\n]*\n( [^\n]*\n)+[^\n]*");
+  const std::string text(output);
+  return text.find("Exception ignored ") == text.npos ? text : report.replace_all(text, "");
+}
+
 // A traceback that is followed by much other output belongs to an error that was handled.
 Traceback final_traceback(std::string_view output) {
   constexpr int kTrailingLinesMax = 5;
@@ -73,9 +88,9 @@ Traceback final_traceback(std::string_view output) {
   Traceback traceback;
   std::string previous, exception, heading;
   int gap = 0;  // The number of lines without indentation since the last frame.
-  bool is_python = false;
+  bool is_python = false, is_of_thread = false;
   const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
-    if (is_first) traceback = {{}, exception, "", heading};
+    if (is_first) traceback = {{}, exception, "", std::exchange(is_of_thread, false), heading};
     traceback.frames.insert(is_inner ? traceback.frames.begin() : traceback.frames.end(),
                             std::move(frame));
     is_python = is_inner;
@@ -95,7 +110,9 @@ Traceback final_traceback(std::string_view output) {
     } else if (is(patterns.unnamed_call)) {
       add({"", parts[2]}, gap > 0);
     } else if (is(patterns.ruby)) {
-      add({parts[3], parts[2]}, parts[1].empty());
+      // A backtrace that is logged has no message and no "from".
+      add({parts[3], parts[2]},
+          parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous)));
     } else if (is(patterns.go)) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
     } else if (is(patterns.rust)) {
@@ -106,6 +123,7 @@ Traceback final_traceback(std::string_view output) {
     } else if (line.starts_with("Emitted 'error' event")) {
       continue;  // More frames of the same error follow.
     } else if (line.find_first_not_of(" \t") == 0) {
+      is_of_thread |= line.starts_with("Exception in thread ") && line.ends_with(':');
       if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];
       if (is(patterns.exception))
         (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
@@ -164,6 +182,11 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
 // assertion helper.
 std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
                                              const std::string& message = "") {
+  // The frames within a panic of Go are those of deferred functions.
+  const auto panic = std::find_if(frames.rbegin(), frames.rend(), [](const SourceFrame& frame) {
+    return frame.function == "panic" || frame.function == "runtime.gopanic";
+  });
+  if (own_frame({panic.base(), frames.end()})) frames.erase(frames.begin(), panic.base());
   const std::optional<SourceFrame> inner = own_frame(frames);
   const auto has_message = [&](const SourceFrame& frame) {
     return !message.empty() && (frame.source.find('"' + message + '"') != std::string::npos ||
@@ -184,11 +207,16 @@ std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
 std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& stack) {
   const bool is_static = std::ranges::none_of(
       stack, [](const auto& each) { return each.site.starts_with("libc.so"); });
+  // Many other programs are called "node" too.
+  const bool is_node_js = std::ranges::any_of(stack, [](const auto& each) {
+    return each.site.starts_with("libnode") || frame_patterns().node_function.match(each.function);
+  });
   std::vector<SourceFrame> native;
   for (const sim::process::Frame& each : stack) {
     std::string function = bare_function(each.function);
     if (function.find('<') != function.npos) function = without_return_type(function);
     if (frame_patterns().foreign_binary.match(each.site) ||
+        (each.site.starts_with("node+") && (is_node_js || function.empty())) ||
         (is_static && frame_patterns().c_library_function.match(function)))
       continue;
     native.push_back({function, each.line.empty() ? each.site : each.line});
@@ -200,10 +228,18 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
   return own_frame(own) ? own : native;
 }
 
-// Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one.
+// Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one,
+// or if an error of Node.js has a `cause`.
 std::string chained_exception(std::string_view output) {
-  output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
-  if (!output.ends_with("the following exception:")) return "";
+  constexpr std::string_view kCause = " [cause]: ";
+  if (const std::size_t cause = output.rfind(kCause);
+      cause != output.npos && output.find("\nNode.js v", cause) != output.npos &&
+      output.find("\n}\n", cause) == output.rfind("\n}\n")) {
+    output.remove_prefix(cause + kCause.size());
+  } else {
+    output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
+    if (!output.ends_with("the following exception:")) return "";
+  }
   const Traceback wrapped = final_traceback(output);
   const std::optional<SourceFrame> frame = own_frame(wrapped.frames);
   return frame ? " from " + wrapped.exception + " in " + frame->function : "";
@@ -216,15 +252,34 @@ std::string failed_assertion(std::string_view output) {
   return message.match(std::string(output.substr(last))).value_or("");
 }
 
+// Returns the type and the first words of an uncaught exception of C++, unless `stack` still shows
+// where it was first thrown.
+std::string rethrown_exception(std::string_view output,
+                               const std::vector<sim::process::Frame>& stack) {
+  static const LogPattern report(
+      "^terminate called after throwing an instance of '([^\n]*)'(\n +what\\(\\): *([^\n]*))?");
+  const std::size_t last = std::min(output.rfind("terminate called after"), output.size());
+  const std::vector<std::string> parts = report.groups(std::string(output.substr(last)));
+  if (parts.empty() ||
+      std::ranges::count(stack, "__cxa_throw", &sim::process::Frame::function) != 0)
+    return "";
+  const std::string words = message_pattern(parts[3]);
+  return parts[1] + (words.empty() ? "" : " ") + words;
+}
+
+// Returns the beginning of the last line that is not empty.
+std::string last_line(std::string_view output) {
+  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
+  return std::string(output.substr(output.rfind('\n') + 1, 500));
+}
+
 // A test script prints a line such as "FAIL: money lost" to either stream, and many servers log
 // their errors to standard output.
 bool ends_with_error(std::string_view output) {
   static const LogPattern error(
       "^([Ff]ail(ed)?|FAIL(ED)?|[Ee]rror|[Ff]atal): "
       "|(^|[^A-Z_])(FATAL|CRITICAL|ERROR)[^A-Z_]|level.{1,4}(error|fatal)");
-  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
-  const std::string line(output.substr(output.rfind('\n') + 1, 500));
-  return error.match(line).has_value();
+  return error.match(last_line(output)).has_value();
 }
 
 // Returns the words of a message that are neither values nor the prefix of a logger.
@@ -250,7 +305,9 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   const std::string ending = status.signal != 0 ? sim::process::signal_name(status.signal)
                                                 : "exit " + std::to_string(status.code);
   if (status.code == 0 && !status.is_crash()) return {ending, ""};
-  output.remove_prefix(output.size() - std::min(output.size(), kTailBytesMax));
+  const std::string tail = without_ignored_exceptions(
+      output.substr(output.size() - std::min(output.size(), kTailBytesMax)));
+  output = tail;
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
   std::optional<SourceFrame> frame = responsible_frame(traceback.frames, traceback.message);
@@ -263,11 +320,27 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   if (const std::string words = exception_message(traceback.heading); !frame && !words.empty())
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
+  if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
+  if (traceback.is_of_thread && ends_with_error(output) &&
+      !frame_patterns().exception.match(last_line(output)))
+    detail += ", " + exit_message_pattern(output);
   if (traceback.frames.empty() && status.code != 0 &&
       (ends_with_message || ends_with_error(output)))
     detail = exit_message_pattern(output);
   if (!detail.empty()) suffix += " (" + detail + ')';
-  return {ending + suffix, frame ? frame->location : "", suffix};
+  const std::vector<std::string> died_at = frame_patterns().perl.groups(last_line(output));
+  return {ending + suffix,
+          frame             ? frame->location
+          : died_at.empty() ? ""
+                            : died_at[2] + ':' + died_at[3],
+          suffix};
+}
+
+bool ends_with_uncaught_exception(std::string_view output) {
+  const std::string text = without_ignored_exceptions(output);
+  const Traceback traceback = final_traceback(text);
+  return !traceback.frames.empty() && traceback.frames.back().function == "<module>" &&
+         frame_patterns().exception.match(last_line(text));
 }
 
 std::string exit_message_pattern(std::string_view output) {

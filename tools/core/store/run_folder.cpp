@@ -20,6 +20,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// A saved run that is run again keeps its source, whose later edits its regression must follow.
+void inherit_source(const RunToSave& run, Json& manifest) {
+  const fs::path file = run.scenario_file;
+  if (file.filename() != "scenario.yaml" && file.filename() != "minimal.yaml") return;
+  const Result<StoredRun> earlier = read_run(file.parent_path());
+  if (!earlier.ok()) return;
+  manifest["scenario_file"] = earlier->scenario_file;
+  if (earlier->stated_settings && file == earlier->scenario_yaml() &&
+      std::ranges::none_of(run.arguments,
+                           [](const std::string& each) { return each.starts_with("--set"); }))
+    manifest["stated_settings"] = *earlier->stated_settings;
+}
+
 Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDraft& draft) {
   Json manifest = {{"argv", run.arguments},
                    {"sim", sim_version()},
@@ -33,6 +46,7 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
   for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
   if (!scenario.settings.empty()) manifest["stated_settings"] = scenario.stated_settings;
+  inherit_source(run, manifest);
   manifest.update(to_json(run.record));
   if (run.before_failure)
     manifest["before_failure_ns"] = run.before_failure->time_since_epoch().count();
