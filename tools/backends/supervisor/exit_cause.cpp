@@ -3,43 +3,17 @@
 #include <algorithm>
 #include <csignal>
 #include <optional>
-#include <utility>
 
 #include "sim/process/command.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/backends/supervisor/traceback.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-struct SourceFrame {
-  std::string function;     // Empty if it has no name.
-  std::string location;     // A path and a line, or a binary and an address.
-  std::string source = {};  // The text of that line, if Python has printed it.
-};
-
-struct Traceback {
-  std::vector<SourceFrame> frames;  // The innermost is first.
-  std::string exception;
-  std::string message = {};   // Only from Python.
-  bool is_of_thread = false;  // Python has reported the end of a thread, not of the process.
-  std::string heading = {};   // Otherwise, the line with the exception and its message.
-};
-
 struct FramePatterns {
-  LogPattern python{"^[ |]+File \"(.+)\", line ([0-9]+), in (.+)$"};
-  LogPattern node_library{"^([^ ]+\\.py):([0-9]+) in ([^ ]+)$"};  // The short form of node.py.
-  LogPattern named_call{"^[ \t]+at (async |new )?([^ (]+)[^(]*\\((.*)\\)"};  // Java and Node.js
-  LogPattern unnamed_call{"^ +at (async )?([^ ]+:[0-9]+):[0-9]+"};
-  LogPattern ruby{"^(\tfrom )?([^ ]+:[0-9]+):in [`']([^']+)'"};
-  LogPattern go{"^\t([^ ]+\\.(go|s):[0-9]+)"};  // The function is in the preceding line.
-  LogPattern rust{"^thread .* panicked at (.* )?([^ ]+\\.rs:[0-9]+)"};
-  LogPattern go_start{"^(panic|fatal error): "};
-  LogPattern exception{
-      "^(Exception in thread \".*\" |Caused by: "
-      ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception|PromiseRejection))(:| \\[|$)"};
-  LogPattern message{"^[^ ]+: '?(.*[^'])'?$"};
   LogPattern foreign_location{
       "^(node:|<|/rustc/|library/|index "
       ")|/(lib/python[0-9.]*|node_modules|lib/ruby|gems|pkg/mod|\\.cargo)/|"
@@ -71,74 +45,6 @@ struct FramePatterns {
 const FramePatterns& frame_patterns() {
   static const FramePatterns patterns;
   return patterns;
-}
-
-// Removes the reports of Python about the errors that it ignores, as in `atexit` and `__del__`.
-std::string without_ignored_exceptions(std::string_view output) {
-  static const LogPattern report(
-      "(^|\n)Exception ignored [^\n]*\nTraceback [^\n]*\n( [^\n]*\n)+[^\n]*");
-  const std::string text(output);
-  return text.find("Exception ignored ") == text.npos ? text : report.replace_all(text, "");
-}
-
-// A traceback that is followed by much other output belongs to an error that was handled.
-Traceback final_traceback(std::string_view output) {
-  constexpr int kTrailingLinesMax = 5;
-  const FramePatterns& patterns = frame_patterns();
-  Traceback traceback;
-  std::string previous, exception, heading;
-  int gap = 0;  // The number of lines without indentation since the last frame.
-  bool is_python = false, is_of_thread = false;
-  const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
-    if (is_first) traceback = {{}, exception, "", std::exchange(is_of_thread, false), heading};
-    traceback.frames.insert(is_inner ? traceback.frames.begin() : traceback.frames.end(),
-                            std::move(frame));
-    is_python = is_inner;
-    exception.clear();
-    heading.clear();
-    gap = 0;
-  };
-  for (const std::string& line : split_at(output, '\n')) {
-    std::vector<std::string> parts;
-    const auto is = [&](const LogPattern& pattern) {
-      return !(parts = pattern.groups(line)).empty();
-    };
-    if (is(patterns.python) || is(patterns.node_library)) {
-      add({parts[3], parts[1] + ':' + parts[2]}, gap > 0, true);
-    } else if (is(patterns.named_call)) {
-      add({parts[2], parts[3]}, gap > 0);
-    } else if (is(patterns.unnamed_call)) {
-      add({"", parts[2]}, gap > 0);
-    } else if (is(patterns.ruby)) {
-      // A backtrace that is logged has no message and no "from".
-      add({parts[3], parts[2]},
-          parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous)));
-    } else if (is(patterns.go)) {
-      add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
-    } else if (is(patterns.rust)) {
-      add({"", parts[2]}, true);
-    } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.
-      add({"", "node:"}, true);
-      traceback.exception = message_pattern(previous);
-    } else if (line.starts_with("Emitted 'error' event")) {
-      continue;  // More frames of the same error follow.
-    } else if (line.find_first_not_of(" \t") == 0) {
-      is_of_thread |= line.starts_with("Exception in thread ") && line.ends_with(':');
-      if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];
-      if (is(patterns.exception))
-        (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
-      if (!parts.empty() && !exception.empty()) heading = line;
-      if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
-      if (line.starts_with("panic: ")) {
-        traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
-        gap = 0;
-      }
-    } else if (is_python && gap == 0 && !traceback.frames.empty()) {
-      traceback.frames.front().source += line;
-    }
-    previous = line;
-  }
-  return traceback;
 }
 
 // Returns the first constant words of the message of an exception. They distinguish the errors that
@@ -321,8 +227,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
-  if (traceback.is_of_thread && ends_with_error(output) &&
-      !frame_patterns().exception.match(last_line(output)))
+  if (traceback.is_of_thread && ends_with_error(output) && !is_exception_line(last_line(output)))
     detail += ", " + exit_message_pattern(output);
   if (traceback.frames.empty() && status.code != 0 &&
       (ends_with_message || ends_with_error(output)))
@@ -340,7 +245,7 @@ bool ends_with_uncaught_exception(std::string_view output) {
   const std::string text = without_ignored_exceptions(output);
   const Traceback traceback = final_traceback(text);
   return !traceback.frames.empty() && traceback.frames.back().function == "<module>" &&
-         frame_patterns().exception.match(last_line(text));
+         is_exception_line(last_line(text));
 }
 
 std::string exit_message_pattern(std::string_view output) {

@@ -1,0 +1,104 @@
+#include "tools/backends/supervisor/traceback.hpp"
+
+#include <utility>
+
+#include "tools/backends/supervisor/exit_cause.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+struct TracebackPatterns {
+  LogPattern python{"^[ |]+File \"(.+)\", line ([0-9]+), in (.+)$"};
+  LogPattern node_library{"^([^ ]+\\.py):([0-9]+) in ([^ ]+)$"};  // The short form of node.py.
+  LogPattern named_call{"^[ \t]+at (async |new )?([^ (]+)[^(]*\\((.*)\\)"};  // Java and Node.js
+  LogPattern unnamed_call{"^ +at (async )?([^ ]+:[0-9]+):[0-9]+"};
+  LogPattern ruby{"^(\tfrom )?([^ ]+:[0-9]+):in [`']([^']+)'"};
+  LogPattern go{"^\t([^ ]+\\.(go|s):[0-9]+)"};  // The function is in the preceding line.
+  LogPattern rust{"^thread .* panicked at (.* )?([^ ]+\\.rs:[0-9]+)"};
+  LogPattern go_start{"^(panic|fatal error): "};
+  LogPattern exception{
+      "^(Exception in thread \".*\" |Caused by: "
+      ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception|PromiseRejection))(:| \\[|$)"};
+  LogPattern message{"^[^ ]+: '?(.*[^'])'?$"};
+};
+
+const TracebackPatterns& traceback_patterns() {
+  static const TracebackPatterns patterns;
+  return patterns;
+}
+
+}  // namespace
+
+bool is_exception_line(const std::string& line) {
+  return traceback_patterns().exception.match(line).has_value();
+}
+
+std::string without_ignored_exceptions(std::string_view output) {
+  static const LogPattern report(
+      "(^|\n)Exception ignored [^\n]*\nTraceback [^\n]*\n( [^\n]*\n)+[^\n]*");
+  const std::string text(output);
+  return text.find("Exception ignored ") == text.npos ? text : report.replace_all(text, "");
+}
+
+Traceback final_traceback(std::string_view output) {
+  constexpr int kTrailingLinesMax = 5;
+  const TracebackPatterns& patterns = traceback_patterns();
+  Traceback traceback;
+  std::string previous, exception, heading;
+  int gap = 0;  // The number of lines without indentation since the last frame.
+  bool is_python = false, is_of_thread = false;
+  const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
+    if (is_first) traceback = {{}, exception, "", std::exchange(is_of_thread, false), heading};
+    traceback.frames.insert(is_inner ? traceback.frames.begin() : traceback.frames.end(),
+                            std::move(frame));
+    is_python = is_inner;
+    exception.clear();
+    heading.clear();
+    gap = 0;
+  };
+  for (const std::string& line : split_at(output, '\n')) {
+    std::vector<std::string> parts;
+    const auto is = [&](const LogPattern& pattern) {
+      return !(parts = pattern.groups(line)).empty();
+    };
+    if (is(patterns.python) || is(patterns.node_library)) {
+      add({parts[3], parts[1] + ':' + parts[2]}, gap > 0, true);
+    } else if (is(patterns.named_call)) {
+      add({parts[2], parts[3]}, gap > 0);
+    } else if (is(patterns.unnamed_call)) {
+      add({"", parts[2]}, gap > 0);
+    } else if (is(patterns.ruby)) {
+      // A backtrace that is logged has no message and no "from".
+      add({parts[3], parts[2]},
+          parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous)));
+    } else if (is(patterns.go)) {
+      add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
+    } else if (is(patterns.rust)) {
+      add({"", parts[2]}, true);
+    } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.
+      add({"", "node:"}, true);
+      traceback.exception = message_pattern(previous);
+    } else if (line.starts_with("Emitted 'error' event")) {
+      continue;  // More frames of the same error follow.
+    } else if (line.find_first_not_of(" \t") == 0) {
+      is_of_thread |= line.starts_with("Exception in thread ") && line.ends_with(':');
+      if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];
+      if (is(patterns.exception))
+        (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
+      if (!parts.empty() && !exception.empty()) heading = line;
+      if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
+      if (line.starts_with("panic: ")) {
+        traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
+        gap = 0;
+      }
+    } else if (is_python && gap == 0 && !traceback.frames.empty()) {
+      traceback.frames.front().source += line;
+    }
+    previous = line;
+  }
+  return traceback;
+}
+
+}  // namespace ordeal::tools
