@@ -73,6 +73,12 @@ TEST_CASE("the key of an exit looks past handlers to the original error") {
             .cause == "exit 1 in flush (OSError, torn segment)");
   CHECK(ends_with_uncaught_exception(fatal));
   CHECK_FALSE(ends_with_uncaught_exception(harmless));
+  CHECK_FALSE(ends_with_uncaught_exception(fatal, {{"Py_Exit", "python3+0x1", ""}}));
+  CHECK(exit_cause({2},
+                   "panic: torn [recovered]\n\tpanic: bad "
+                   "index\n\nmain.undo()\n\t/m.go:13\npanic({0x1})\n\t/usr/lib/go/src/runtime/"
+                   "panic.go:8\nmain.apply()\n\t/m.go:8\n")
+            .site == "m.go:13");
   CHECK(exit_cause({1},
                    "main.main.func1()\n\t/m.go:13\npanic({0x1})\n\t/usr/lib/go/src/runtime/"
                    "panic.go:8\nmain.compact()\n\t/m.go:8\n")

@@ -33,7 +33,8 @@ struct ShellPatterns {
   LogPattern definition{
       "^((local|export|readonly) +)?([A-Za-z_][A-Za-z0-9_]*)=(\"[^\"(]*\"|'[^']*'|\\(.*\\)|[^ "
       "(]*)$"};
-  LogPattern case_head{"^(case .* in)([ \t].*)$"}, case_label{"^[^ (=]+\\)[ \t]*"};
+  LogPattern case_head{"^(case +([^ ]+|\"[^\"]*\") +in)([ \t].*)$"},
+      case_label{"^[^ (=]+\\)[ \t]*"};
 };
 
 const ShellPatterns& shell_patterns() {
@@ -129,9 +130,10 @@ void ScriptSource::add_statement(std::string text, std::string connector) {
   }
   text.erase(0, text.find_first_not_of(" \t"));
   text.erase(text.find_last_not_of(" \t") + 1);
-  if (const std::vector<std::string> parts = patterns.case_head.groups(text); !parts.empty()) {
+  if (const std::vector<std::string> parts = patterns.case_head.groups(text);
+      !parts.empty() && parts[3].find("case ") == std::string::npos) {
     add_statement(parts[1], "");
-    return add_statement(parts[2], std::move(connector));
+    return add_statement(parts[3], std::move(connector));
   }
   if (open_subshells_ == 0) text = patterns.case_label.replace_all(text, "");
   if (text.empty()) return;

@@ -25,7 +25,8 @@ struct FramePatterns {
       "(python[23]?|(python|ruby|perl|php|php-fpm|lua)(-?[0-9]+\\.[^+]*)?|nodejs|java|beam(\\.smp)?"
       "|dotnet|"
       "(ba|da|z)?sh|busybox)\\+0x)"};
-  LogPattern node_function{"^(node|v8)::|^uv_"};
+  LogPattern node_function{"^(v8::|uv_|node::(Abort|Assert|Environment::|Exit|Spin|Start))"};
+  LogPattern fatal{"FATAL|CRITICAL|[Ff]atal"};
   LogPattern perl{" at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"};
   // A static executable contains the C library, whose internal names are mostly reserved ones.
   LogPattern c_library_function{
@@ -83,16 +84,20 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   return std::nullopt;
 }
 
+// The frames within a panic of Go are those of deferred functions, which only report it.
+std::vector<SourceFrame> from_first_panic(std::vector<SourceFrame> frames) {
+  const auto panic = std::find_if(frames.rbegin(), frames.rend(), [](const SourceFrame& frame) {
+    return frame.function == "panic" || frame.function == "runtime.gopanic";
+  });
+  if (own_frame({panic.base(), frames.end()})) frames.erase(frames.begin(), panic.base());
+  return frames;
+}
+
 // A helper such as `must(err)` or `lookup(state, "term")` fails for many reasons. The result
 // therefore also names the caller that has `message` as a literal, or else the caller of an
 // assertion helper.
 std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
                                              const std::string& message = "") {
-  // The frames within a panic of Go are those of deferred functions.
-  const auto panic = std::find_if(frames.rbegin(), frames.rend(), [](const SourceFrame& frame) {
-    return frame.function == "panic" || frame.function == "runtime.gopanic";
-  });
-  if (own_frame({panic.base(), frames.end()})) frames.erase(frames.begin(), panic.base());
   const std::optional<SourceFrame> inner = own_frame(frames);
   const auto has_message = [&](const SourceFrame& frame) {
     return !message.empty() && (frame.source.find('"' + message + '"') != std::string::npos ||
@@ -139,8 +144,8 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
 std::string chained_exception(std::string_view output) {
   constexpr std::string_view kCause = " [cause]: ";
   if (const std::size_t cause = output.rfind(kCause);
-      cause != output.npos && output.find("\nNode.js v", cause) != output.npos &&
-      output.find("\n}\n", cause) == output.rfind("\n}\n")) {
+      cause != output.npos && output.substr(std::min(output.find("\n}\n", cause), output.size()))
+                                  .starts_with("\n}\n\nNode.js v")) {
     output.remove_prefix(cause + kCause.size());
   } else {
     output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
@@ -169,7 +174,7 @@ std::string rethrown_exception(std::string_view output,
   if (parts.empty() ||
       std::ranges::count(stack, "__cxa_throw", &sim::process::Frame::function) != 0)
     return "";
-  const std::string words = message_pattern(parts[3]);
+  const std::string words = message_pattern(parts[3], 2);  // Later words are often values.
   return parts[1] + (words.empty() ? "" : " ") + words;
 }
 
@@ -216,10 +221,12 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   output = tail;
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
-  std::optional<SourceFrame> frame = responsible_frame(traceback.frames, traceback.message);
+  std::optional<SourceFrame> frame = responsible_frame(
+      traceback.has_second_panic ? traceback.frames : from_first_panic(traceback.frames),
+      traceback.message);
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
-  if (!frame) frame = responsible_frame(native_frames(stack));
+  if (!frame) frame = responsible_frame(from_first_panic(native_frames(stack)));
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
@@ -227,13 +234,16 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
-  if (traceback.is_of_thread && ends_with_error(output) && !is_exception_line(last_line(output)))
+  if (traceback.is_of_thread && frame_patterns().fatal.match(last_line(output)) &&
+      !is_exception_line(last_line(output)))
     detail += ", " + exit_message_pattern(output);
   if (traceback.frames.empty() && status.code != 0 &&
       (ends_with_message || ends_with_error(output)))
     detail = exit_message_pattern(output);
   if (!detail.empty()) suffix += " (" + detail + ')';
-  const std::vector<std::string> died_at = frame_patterns().perl.groups(last_line(output));
+  // Perl's `die` exits with `errno` or 255, so the line before an exit with 1 is a warning.
+  const std::vector<std::string> died_at =
+      frame_patterns().perl.groups(status.code > 1 ? last_line(output) : "");
   return {ending + suffix,
           frame             ? frame->location
           : died_at.empty() ? ""
@@ -241,7 +251,12 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
           suffix};
 }
 
-bool ends_with_uncaught_exception(std::string_view output) {
+bool ends_with_uncaught_exception(std::string_view output,
+                                  const std::vector<sim::process::Frame>& stack) {
+  const auto is_interpreter = [](const sim::process::Frame& frame) {
+    return frame.function.starts_with("Py") || frame.function.starts_with("_Py");
+  };
+  if (std::ranges::any_of(stack, is_interpreter)) return false;  // The program has called exit().
   const std::string text = without_ignored_exceptions(output);
   const Traceback traceback = final_traceback(text);
   return !traceback.frames.empty() && traceback.frames.back().function == "<module>" &&

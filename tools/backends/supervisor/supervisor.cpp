@@ -198,7 +198,8 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   state_.failed_at = node_.kernel().now();
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
-  if (status.code != 1 || !ends_with_uncaught_exception(last_output_)) keep_output("");
+  if (status.code != 1 || !ends_with_uncaught_exception(last_output_, thread.stack))
+    keep_output("");
   state_.failure = failure.cause =
       exit_cause(status, last_output_, thread.stack, is_last_output_error_);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;

@@ -75,6 +75,9 @@ Traceback final_traceback(std::string_view output) {
           parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous)));
     } else if (is(patterns.go)) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
+    } else if (line.starts_with("\tpanic: ")) {
+      const std::string first = previous.substr(0, previous.rfind(" [recovered"));
+      traceback.has_second_panic |= line.find(first.substr(first.find(' ') + 1)) == line.npos;
     } else if (is(patterns.rust)) {
       add({"", parts[2]}, true);
     } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.

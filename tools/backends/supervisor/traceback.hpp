@@ -16,9 +16,10 @@ struct SourceFrame {
 struct Traceback {
   std::vector<SourceFrame> frames;  ///< The innermost is first.
   std::string exception;
-  std::string message = {};   ///< Only from Python.
-  bool is_of_thread = false;  ///< Python has reported the end of a thread, not of the process.
-  std::string heading = {};   ///< Otherwise, the line with the exception and its message.
+  std::string message = {};       ///< Only from Python.
+  bool is_of_thread = false;      ///< Python has reported the end of a thread, not of the process.
+  std::string heading = {};       ///< Otherwise, the line with the exception and its message.
+  bool has_second_panic = false;  ///< A deferred function of Go has had an unrelated panic.
 };
 
 /// Returns the last traceback of `output`. It is empty if much other output follows, because the
