@@ -9,6 +9,7 @@
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/run/test_names.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/former_names.hpp"
 
@@ -140,16 +141,27 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-// Sets RegressionGuard::test. A script that stops at the failure goes on once that
-// is known, as it will after the fix, and may then run further tests with the same name.
+// Sets RegressionGuard::test, and RegressionGuard::others for a target. A script that stops at the
+// failure goes on once that is known, as it will after the fix, and may then run further tests with
+// the same name, or further targets.
 void record_guarded_test(Scenario regression, const FailureKey& key, const RunResult& result,
                          RegressionGuard& guards) {
-  if (!result.cluster.guarded_test) return;
+  const std::optional<GuardedTest>& failed = result.cluster.guarded_test;
+  if (!failed && !is_target_cause(key.cause)) return;
+  const std::vector<KnownFailure> known = regression.known_failures;
   regression.known_failures.emplace_back().pattern = FailurePattern::of(key);
-  guards.test =
-      run_and_confirm(regression).cluster.guarded_test.value_or(*result.cluster.guarded_test);
-  guards.test.file = result.cluster.guarded_test->file;
-  guards.test.steps = result.cluster.guarded_test->steps;
+  const RunResult continued = run_and_confirm(regression);
+  if (failed) {
+    guards.test = continued.cluster.guarded_test.value_or(*failed);
+    guards.test.file = failed->file;
+    guards.test.steps = failed->steps;
+    return;
+  }
+  for (const RunFailure& other : continued.failures()) {
+    if (other.key.check == key.check && other.key != key && is_target_cause(other.key.cause) &&
+        is_known(known, other.key))
+      guards.others.push_back(FailurePattern::exactly(other.key));
+  }
 }
 
 }  // namespace

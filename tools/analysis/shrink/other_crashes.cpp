@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/run/test_names.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -23,11 +22,12 @@ bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) 
          });
 }
 
-// A command without tests does not show which of its checks have run. Make goes on after a known
-// target, and the run shows whether it has reached the guarded one.
+// A command without tests does not show which of its checks have run. The exception is a target
+// that failed beside the guarded one: make goes on, and the run shows which targets it has reached.
 bool is_other_end_of_script(const RegressionGuard& guards, const FailureKey& key) {
   const FailureKey guarded = guards.breaks.literal_key();
-  if (is_target_cause(key.cause) && is_target_cause(guarded.cause)) return false;
+  const auto is_key = [&](const FailurePattern& other) { return other.matches(key); };
+  if (std::ranges::any_of(guards.others, is_key)) return false;
   return !is_crash(key) && key.check == guarded.check && key.subject.empty() &&
          guarded.subject.empty() && !key.cause.empty() && !guards.breaks.matches(key);
 }
