@@ -161,7 +161,7 @@ class DeploymentProperties final : public PropertyRecorder {
   std::vector<protocols::Diagnostic> diagnostics_;
   Assertions assertions_;
   std::optional<TwinCheck> twin_;
-  std::optional<ContactGraph> contacts_;  // Set if there are clients.
+  std::optional<ContactGraph> contacts_;  // Set if there are clients and no test template.
   std::optional<std::string> missing_contact_;
   PhaseSequence phases_;
   sim::FaultDriver* faults_ = nullptr;

@@ -41,7 +41,7 @@ class RetriedSteps {
   struct Step {
     sim::process::ExecutedProgram program;  // The first of its process.
     std::set<int> processes = {};  // Those of its descendants and itself that have had output.
-    std::string redirected_output = {};  // Of those processes.
+    std::string redirected_output = {};  // Written by `processes`.
     sim::Duration ended = {};
     bool has_written_file = false;
     bool is_latest = true;  // Its script has only waited since.

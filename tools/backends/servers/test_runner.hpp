@@ -63,8 +63,8 @@ class TestRunner final : public DeploymentPhase {
   // The steps that have used the network, if none of them is known to be a test.
   struct Probes {
     std::set<int> processes;  // Including their ancestors.
-    std::string output;       // Of those processes.
-    std::size_t output_size;  // Of the whole command, at the last use.
+    std::string output;       // Written by `processes`.
+    std::size_t output_size;  // The size of the command's output at the last network use.
   };
   struct Execution {
     Test* test;

@@ -28,8 +28,8 @@ class TestSteps {
   /// Like read_test_output(), given the paths of the reports.
   using Reader = std::function<TestOutput(std::string_view, const std::set<std::string>& reports)>;
 
-  /// `is_listed` tells whether `is_known` accepts a test with that name at any site. An empty name
-  /// stands for any test.
+  /// `is_listed` returns true if `is_known` accepts a test with that name at any site. An empty
+  /// name stands for any test.
   TestSteps(
       Reader read, FileReader read_file,
       std::function<bool(const protocols::ViolationKey&)> is_known,

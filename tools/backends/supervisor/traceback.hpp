@@ -18,7 +18,7 @@ struct Traceback {
   std::string exception;
   std::string message = {};       ///< Only from Python.
   bool is_of_thread = false;      ///< Python has reported the end of a thread, not of the process.
-  std::string heading = {};       ///< Otherwise, the line with the exception and its message.
+  std::string heading = {};       ///< The line that names the exception, except in Python.
   bool has_second_panic = false;  ///< A deferred function of Go has had an unrelated panic.
 };
 
