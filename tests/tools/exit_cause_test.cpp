@@ -71,14 +71,14 @@ TEST_CASE("the key of an exit looks past handlers to the original error") {
         "exit 1 in compact (KeyError)");
   CHECK(exit_cause({1}, "Exception in thread Thread-1:\n" + harmless + "FATAL: torn segment\n")
             .cause == "exit 1 in flush (OSError, torn segment)");
-  CHECK(ends_with_uncaught_exception(fatal));
-  CHECK_FALSE(ends_with_uncaught_exception(harmless));
+  CHECK(ends_with_uncaught_exception(fatal, {}));
+  CHECK_FALSE(ends_with_uncaught_exception(harmless, {}));
   CHECK_FALSE(ends_with_uncaught_exception(fatal, {{"Py_Exit", "python3+0x1", ""}}));
   CHECK(exit_cause({2},
                    "panic: torn [recovered]\n\tpanic: bad "
                    "index\n\nmain.undo()\n\t/m.go:13\npanic({0x1})\n\t/usr/lib/go/src/runtime/"
                    "panic.go:8\nmain.apply()\n\t/m.go:8\n")
-            .site == "m.go:13");
+            .site == "m.go:13 from m.go:8");
   CHECK(exit_cause({1},
                    "main.main.func1()\n\t/m.go:13\npanic({0x1})\n\t/usr/lib/go/src/runtime/"
                    "panic.go:8\nmain.compact()\n\t/m.go:8\n")
@@ -97,6 +97,72 @@ TEST_CASE("the key of an exit looks past handlers to the original error") {
     CHECK(exit_cause({0, SIGSEGV}, "", {{"compact()", site, ""}}).cause == "SIGSEGV in compact");
   CHECK(exit_cause({0, SIGSEGV}, "", {{"node::Abort()", "node+0x1", ""}, {"main", "node+0x2", ""}})
             .cause == "SIGSEGV");
+}
+
+TEST_CASE("a crash in a shared library is keyed by its caller too") {
+  const auto cause = [](const std::string& function, const std::string& line) {
+    return exit_cause({0, SIGSEGV}, "",
+                      {{function, "libz.so.1+0x9", line}, {"pack", "db+0x1", "db.c:7"}})
+        .cause;
+  };
+  CHECK(cause("deflate", "") == "SIGSEGV in deflate from pack");
+  CHECK(cause("", "") == "SIGSEGV in libz from pack");
+  CHECK(cause("deflate", "deflate.c:3") == "SIGSEGV in deflate");
+}
+
+TEST_CASE("errors with a common handler or a common beginning have different keys") {
+  const std::string frames =
+      "\nmain.stop()\n\t/m.go:13\npanic({0x1})\n\t/usr/lib/go/src/runtime/"
+      "panic.go:8\nmain.apply()\n\t/m.go:8\n";
+  CHECK(
+      exit_cause({2}, "panic: torn\n\tentry [recovered]\n\tpanic: worker: torn\n" + frames).site ==
+      "m.go:8");
+  CHECK(exit_cause(
+            {0, SIGABRT},
+            "terminate called after throwing an instance of 'Bad'\n  what():  failed to open log\n")
+            .cause == "SIGABRT (Bad open log)");
+  const std::string report =
+      "Traceback (most recent call last):\n  File \"a.py\", line 4, in flush\nOSError: x\n";
+  CHECK(exit_cause({1}, "Exception in thread T:\n" + report + "Error: lost quorum\n", {}, true)
+            .cause == "exit 1 in flush (OSError, lost quorum)");
+  CHECK(exit_cause({1}, "Exception in thread T:\n" + report, {}, true).cause ==
+        "exit 1 in flush (OSError)");
+  std::string output =
+      "Traceback (most recent call last):\n  File \"a.py\", line 2, in compact\nKeyError: 1\n";
+  while (output.size() < 70'000) output += "Exception ignored in: f\n" + report;
+  CHECK(exit_cause({1}, output).cause == "exit 1 in compact (KeyError)");
+  CHECK(exit_cause({1}, "Died at a.pl line 3.\n").site == "a.pl:3");
+  CHECK(exit_cause({0, SIGSEGV}, "",
+                   {{"vote()", "node+0x1", ""}, {"node::StartElection()", "node+0x2", ""}})
+            .cause == "SIGSEGV in vote");
+}
+
+TEST_CASE("a traceback may be logged as JSON, follow another one, or show a recursion") {
+  const auto report = [](const std::vector<std::string>& functions, const std::string& error) {
+    std::string text = "Traceback (most recent call last):\n";
+    for (const std::string& each : functions)
+      text += "  File \"" + each + ".py\", line 1, in " + each + '\n';
+    return text + error + '\n';
+  };
+  CHECK(
+      exit_cause(
+          {1}, R"({"at": "x", "error": "Traceback\n  File \"a.py\", line 2, in f\nKeyError: 1\n"})")
+          .cause == "exit 1 in f (KeyError)");
+  CHECK(exit_cause({1},
+                   report({"f"}, "KeyError: 1") +
+                       "\nDuring handling of the above exception, another exception occurred:\n\n" +
+                       report({"g"}, "RuntimeError"))
+            .cause == "exit 1 in g (RuntimeError from KeyError in f)");
+  CHECK(exit_cause({1}, report({"a", "c", "b", "c", "b", "c"}, "RecursionError")).cause ==
+        "exit 1 in b (RecursionError)");
+  CHECK(exit_cause({1}, report({"a", "c"}, "RecursionError")).cause ==
+        "exit 1 in c (RecursionError)");
+  CHECK(ends_with_programming_error(report({"f"}, "KeyError: 1")));
+  CHECK_FALSE(ends_with_programming_error(report({"f"}, "KeyError: 1") + "recycling the worker\n"));
+  CHECK_FALSE(ends_with_programming_error(report({"f"}, "BrokenPipeError")));
+  CHECK(ends_with_programming_error("TypeError: no x\n    at f (/a.js:1:2)\n\nNode.js v20\n"));
+  CHECK_FALSE(ends_with_programming_error(
+      "TypeError: fetch failed\n    at f (/a.js:1:2)\n\nNode.js v20\n"));
 }
 
 }  // namespace

@@ -3,12 +3,20 @@
 
 #include <doctest/doctest.h>
 
+#include "tools/backends/servers/script_failures.hpp"
+
 namespace ordeal::tools {
 namespace {
 
 ScriptSource shell_source(const std::string& text) {
   return {
       {"bash", {"bash", "ci.sh"}}, {"/project/ci.sh"}, [&](const std::string&) { return text; }};
+}
+
+ScriptSource python_source(const std::string& text) {
+  return {{"python3", {"python3", "ci.py"}}, {"/project/ci.py"}, [&](const std::string&) {
+            return text;
+          }};
 }
 
 bool retries_pytest(const std::string& script) {
@@ -47,19 +55,25 @@ TEST_CASE("a script retries a step if the status of that step decides its repeti
         "for i in 1 2; do pytest; case $? in 0) exit 0;; esac; done",
         "while [ $ok = 0 ]; do if pytest; then echo passed; ok=1; fi; done",
         "cmd='pytest -q'\nrun() { $cmd; }\nrun || run",
+        "for i in 1 2; do pytest; case $(( $? )) in 0) break;; esac; done",
+        "cmd=\"$@\"\nuntil $cmd; do :; done",
+        "for t in pytest; do for i in 1 2; do $t && break; done; done",
         "unit() { pytest; }\nuntil unit; do :; done",
         "function retry {\n  while :; do\n    \"$@\" && return\n  done\n}\nretry pytest"}) {
-    CAPTURE(script);
+    CAPTURE(std::string(script));
     CHECK(retries_pytest(script));
   }
 }
 
 TEST_CASE("a condition of another step does not make a repetition a retry") {
   for (const char* script :
-       {"pytest; pytest", "pytest || true; pytest", "cd a || exit 1\npytest\npytest",
+       {"pytest; pytest",
+        "pytest || true; pytest",
+        "cd a || exit 1\npytest\npytest",
         "until ping db; do sleep 1; done; for i in 1 2; do pytest; done",
         "for i in 1 2; do pytest; rc=$?; done; exit $rc",
-        "pytest; rc=$?; [ -f a ] || exit 1; pytest", "pytest; echo $?; pytest",
+        "pytest; rc=$?; [ -f a ] || exit 1; pytest",
+        "pytest; echo $?; pytest",
         "for i in 1 2; do if pytest; then echo ok; else echo bad; fi; done",
         "for i in 1 2; do pytest || n=$((n + 1)); [ -f stop ] && break; done",
         "while [ $n -lt 3 ]; do pytest; rc=$?; n=$((n + 1)); done",
@@ -67,10 +81,83 @@ TEST_CASE("a condition of another step does not make a repetition a retry") {
         "run() { pytest || return 1; }\nrun; run",
         "run() { pytest && return; echo bad; }\nrun; run",
         "wait_for() { until \"$@\"; do :; done; }\nwait_for ping; for i in 1 2; do pytest; done",
-        "# pytest || pytest\npytest; pytest", "echo 'pytest || pytest'; pytest; pytest"}) {
-    CAPTURE(script);
+        "probe='ping db'\nuntil $probe; do :; done\npytest; pytest",
+        "if command -v pytest; then pytest; pytest; fi",
+        "until $PYTHON wait.py; do :; done\npytest; pytest",
+        "for i in 1 2; do pytest || continue; echo ok; done",
+        "for i in 1 2; do pytest; rc=$?; [ $rc -gt 1 ] && exit $rc; done",
+        "# pytest || pytest\npytest; pytest",
+        "echo 'pytest || pytest'; pytest; pytest"}) {
+    CAPTURE(std::string(script));
     CHECK_FALSE(retries_pytest(script));
   }
+}
+
+TEST_CASE("Python retries a step only if the status of that step decides its repetition") {
+  const auto retries = [](const char* script) {
+    return python_source(script).may_retry({"sh", {"sh", "-c", "pytest -q"}});
+  };
+  for (const char* script :
+       {"if call(['pytest']): call(['pytest'])", "system('pytest') and system('pytest')",
+        "for _ in range(3):\n  r = run(\n    ['pytest'])  # once\n  if r.returncode == 0:\n    "
+        "break",
+        "done = False\nwhile not done:\n  rc = call('pytest')\n  done = rc == 0",
+        "while True:\n  try:\n    check_call('pytest')\n  except E:\n    continue\n  break",
+        "def sh(c):\n  return call(c)\ndef retry(cmd):\n  while sh(cmd):\n    "
+        "pass\nretry(['pytest'])",
+        "cmd = sys.argv[1:]\nfor _ in range(3):\n  if not call(cmd): sys.exit(0)",
+        "for c in ['pytest', 'lint']:\n  while call(c):\n    pass",
+        "@retry(tries=3)\ndef unit():\n  check_call('pytest')\nunit()"}) {
+    CAPTURE(std::string(script));
+    CHECK(retries(script));
+  }
+  for (const char* script :
+       {"if call('lint') == 0:\n  call('pytest')\n  call('pytest')",
+        "for _ in range(3):\n  rc = call('pytest')\n  if rc != 0: print('red')\nsys.exit(rc)",
+        "for _ in range(3):\n  rc = call('pytest')\n  if rc < 0: sys.exit(rc)",
+        "for s in HOSTS:\n  while call(['ping', s]): pass\ncall('pytest')\ncall('pytest')",
+        "\"\"\"\nwhile call('pytest'): pass\n\"\"\"\ncall('pytest'); call('pytest')"}) {
+    CAPTURE(std::string(script));
+    CHECK_FALSE(retries(script));
+  }
+}
+
+TEST_CASE("a script discards a status that it never reads") {
+  const auto discards = [](const char* script) {
+    return shell_source(script).discards_status_of({"sh", {"sh", "a.sh"}});
+  };
+  CHECK(discards("sh a.sh\nsh b.sh"));
+  CHECK(discards("sh a.sh || true"));
+  CHECK_FALSE(discards("sh a.sh\n[ $? = 1 ]"));
+  CHECK_FALSE(discards("! sh a.sh\necho ok"));
+  CHECK_FALSE(discards("sh a.sh && exit 1\necho ok"));
+  CHECK_FALSE(discards("f() { sh a.sh; }\nif f; then exit 1; fi"));
+}
+
+TEST_CASE("a check that needs no program may fail silently beside a FAIL line") {
+  const auto check_in = [](const std::string& before, const std::string& after) {
+    return shell_source("fail() { echo \"FAIL: $1\"; bad=1; }\nbad=0\n" + before +
+                        "\n[ $a = 1 ] || fail banner\n" + after + "\nexit $bad")
+        .silent_check(1, "FAIL: banner\nall checks done\n")
+        .value_or("");
+  };
+  CHECK(check_in("[ $b = 2 ] || bad=1", "") == "[ $b = 2 ]");
+  CHECK(check_in("", "[ $b = 2 ] || exit 1") == "[ $b = 2 ]");
+  CHECK(check_in("set -e", "test $b = 2") == "test $b = 2");
+  CHECK(check_in("", "case $b in 2) echo ok;; *) bad=1;; esac") == "case $b in");
+  CHECK(check_in("", "if grep -q ERROR log; then bad=1; fi") == "grep -q ERROR log");
+  CHECK(check_in("[ -f a ] || exit 1", "").empty());
+  CHECK(check_in("", "[ $b = 2 ] || exit 2").empty());
+  CHECK(check_in("", "[ $b = 2 ] || exit 1\necho 'all checks done'").empty());
+  CHECK(check_in("", "[ $bad = 0 ] || exit 1").empty());
+  CHECK(check_in("", "grep -q total log || bad=1").empty());
+  CHECK(check_in("ok=1; [ $b = 2 ] || ok=0", "[ $ok = 1 ] || fail total").empty());
+  CHECK(check_in("f() { [ $b = 2 ] || fail total; }", "f || bad=1").empty());
+}
+
+TEST_CASE("the last message of an exit is not a FAIL line") {
+  CHECK(is_check_cause("FAIL money lost"));
+  CHECK_FALSE(is_check_cause("exit 1 (upload FAILED twice)"));
 }
 
 TEST_CASE("a step fails a script silently if the script only records its failure") {
@@ -79,7 +166,8 @@ TEST_CASE("a step fails a script silently if the script only records its failure
   };
   CHECK(is_silent("set -eu\ngrep -q total data"));
   CHECK(is_silent("grep -q total data || exit 1"));
-  CHECK(is_silent("grep -q total data || failed=$((failed + 1))"));
+  CHECK(is_silent("grep -q total data || failed=$((failed + 1))\nexit $failed"));
+  CHECK(is_silent("if ! grep -q total data; then exit 1; fi"));
   CHECK_FALSE(is_silent("grep -q total data"));
   CHECK_FALSE(is_silent("set -e\n! grep -q total data"));
   CHECK_FALSE(is_silent("set -e\nif grep -q total data; then exit 1; fi"));

@@ -116,8 +116,11 @@ bool RunLoop::handle_stop(Thread& thread, Tracee::Stop stop) {
   if (Tracee& tracee = thread.tracee; stop.signal == SIGCHLD)
     tracee.set_signal_details(corrected_signal(thread.process, tracee.signal_details()));
   thread.signal_to_deliver = stop.signal;
-  if (action.handler == 0 && ExitStatus{0, stop.signal}.is_crash())
-    return on_process_end(system_, thread, stop.signal, last_crash_);
+  if (ExitStatus{0, stop.signal}.is_crash()) {
+    if (action.handler == 0) return on_process_end(system_, thread, stop.signal, last_crash_);
+    thread.handled_crash = stop.signal;
+    thread.crash_address = thread.tracee.registers().rip;
+  }
   if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   return true;
 }

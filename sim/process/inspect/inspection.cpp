@@ -37,10 +37,27 @@ ListedProcess described(System& system, const Thread& thread) {
 }
 
 bool exits_with_error(Thread& thread) {
-  if (thread.process.id != thread.process.job->first_process) return false;
   thread.tracee.load_registers();
   const user_regs_struct& registers = thread.tracee.registers();
   return registers.orig_rax == SYS_exit_group && registers.rdi != 0;
+}
+
+// Returns nothing for a process other than the first that merely exits. A handler of a crash may
+// have returned, so it counts only if the interrupted instruction is still on the stack.
+std::optional<CrashedThread> crash_of(Thread& thread, int signal) {
+  const Process& process = thread.process;
+  const bool is_first = process.id == process.job->first_process;
+  if (signal == 0 && !((is_first || thread.handled_crash != 0) && exits_with_error(thread)))
+    return std::nullopt;
+  CrashedThread crash{thread_text(thread), process.code.stack_of(thread.tracee, kCrashFramesMax)};
+  if (signal != 0) return crash;
+  if (thread.handled_crash != 0) {
+    const auto frame =
+        std::ranges::find(crash.stack, process.code.name_of(thread.crash_address), &Frame::site);
+    if (frame != crash.stack.end())
+      return CrashedThread{crash.thread, {frame, crash.stack.end()}, thread.handled_crash};
+  }
+  return is_first ? std::optional(crash) : std::nullopt;
 }
 
 }  // namespace
@@ -64,8 +81,9 @@ bool on_process_end(System& system, Thread& thread, int signal,
                     std::optional<CrashedThread>& crash) {
   Process& process = thread.process;
   if (std::exchange(process.is_ending, true)) return true;
-  if (process.job->command.keeps_last_stack && (signal != 0 || exits_with_error(thread)))
-    crash = {thread_text(thread), process.code.stack_of(thread.tracee, kCrashFramesMax)};
+  if (process.job->command.keeps_last_stack) {
+    if (auto latest = crash_of(thread, signal)) crash = std::move(latest);
+  }
   if (!process_end_observer()) return true;
   thread.tracee.load_registers();
   process_end_observer()({system.kernel.node, described(system, thread), signal});

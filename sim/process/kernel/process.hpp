@@ -95,6 +95,8 @@ struct Thread {
   bool has_exited = false;   ///< Only the first thread of a process lingers in this state.
   bool may_have_signals = false;
   int signal_to_deliver = 0;
+  int handled_crash = 0;      ///< The last signal of a crash that has gone to a handler, or 0.
+  Address crash_address = 0;  ///< The instruction that it has interrupted.
   Address clear_on_exit = 0;  ///< See set_tid_address(2).
   Duration processor_time{};
   Priority priority = {};

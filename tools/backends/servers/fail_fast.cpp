@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {

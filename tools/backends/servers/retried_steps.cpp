@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/backends/servers/script_source.hpp"
-#include "tools/backends/servers/shell_utilities.hpp"
+#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -54,7 +54,8 @@ void RetriedSteps::on_program_start(const ExecutedProgram& program, int process,
   } else {
     begin_step(program, scripts_[process]);
   }
-  scripts_[process] = {program};
+  lost_checks_.merge(scripts_[process].lost_checks);
+  scripts_[process] = {program, process};
   if (only_copies(program)) copiers_.insert(process);
 }
 
@@ -66,17 +67,23 @@ void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
     script.has_repeated_pass = true;
   }
   std::erase_if(script.failed, [&](Step& step) {
-    step.is_repeated =
-        std::exchange(step.is_latest, false) && !script.has_repeated_pass &&
-        is_same(step.program) &&
-        ScriptSource(script.program, script.paths_read, read_file_).may_retry(program);
+    const bool is_directly_repeated = std::exchange(step.is_latest, false) && is_same(step.program);
+    const bool may_retry = is_directly_repeated && source_of(script).may_retry(program);
+    step.is_repeated = may_retry && !script.has_repeated_pass;
+    if (is_directly_repeated && !may_retry && runs_scripts(script.program.name))
+      script.lost_checks.merge(step.failed_checks);
     const bool is_rerun =
         selects_failed_tests(program) && has_same_environment(step.program, program);
     if (!step.is_repeated && !is_rerun) return false;
     retried_.push_back(step);
+    copiers_.insert(script.process);  // It may print the output that it has captured.
     return true;
   });
   note_repetition(program, false);
+}
+
+ScriptSource RetriedSteps::source_of(const Script& script) const {
+  return {script.program, script.paths_read, read_file_};
 }
 
 void RetriedSteps::note_repetition(const ExecutedProgram& program, bool has_failed) {
@@ -87,13 +94,21 @@ void RetriedSteps::note_repetition(const ExecutedProgram& program, bool has_fail
 
 void RetriedSteps::on_output(std::string_view bytes, int process) {
   running_[process].processes.insert(process);
+  note_failed_checks(bytes, process);
   if (writes_.empty() || writes_.back().first != process) writes_.emplace_back(process, 0);
   writes_.back().second += bytes.size();
 }
 
 void RetriedSteps::on_redirected_output(std::string_view bytes, int process) {
   running_[process].processes.insert(process);
+  note_failed_checks(bytes, process);
   append_output(running_[process].redirected_output, bytes);
+}
+
+void RetriedSteps::note_failed_checks(std::string_view bytes, int process) {
+  if (bytes.find("FAIL") == bytes.npos) return;
+  for (const ExitCause& check : printed_failures(bytes))
+    running_[process].failed_checks.insert(check.cause);
 }
 
 void RetriedSteps::on_file_read(const std::string& path, int process) {
@@ -115,13 +130,17 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
 }
 
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
-  scripts_.erase(child.id);
+  if (auto script = scripts_.extract(child.id); script && child.status.is_success())
+    lost_checks_.merge(script.mapped().lost_checks);
   auto entry = running_.extract(child.id);
   if (!entry) return;
   Step& step = entry.mapped();
   note_repetition(step.program, !child.status.is_success());
   running_[child.parent].processes.insert(step.processes.begin(), step.processes.end());
   append_output(running_[child.parent].redirected_output, step.redirected_output);
+  if (!child.status.is_success())
+    running_[child.parent].failed_checks.insert(step.failed_checks.begin(),
+                                                step.failed_checks.end());
   step.ended = child.ended;
   if (step.has_written_file && scripts_.contains(child.parent)) {
     for (Step& failed : scripts_[child.parent].failed)
@@ -130,9 +149,19 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {
     scripts_[child.parent].passed.push_back(std::move(step.program));
-  } else {
-    scripts_[child.parent].failed.push_back(std::move(step));
+    return;
   }
+  Script& script = scripts_[child.parent];
+  if (!step.failed_checks.empty() && source_of(script).discards_status_of(step.program))
+    script.lost_checks.insert(step.failed_checks.begin(), step.failed_checks.end());
+  script.failed.push_back(std::move(step));
+}
+
+std::set<std::string> RetriedSteps::lost_checks() const {
+  std::set<std::string> checks = lost_checks_;
+  for (const auto& [process, script] : scripts_)
+    checks.insert(script.lost_checks.begin(), script.lost_checks.end());
+  return checks;
 }
 
 bool RetriedSteps::have_succeeded() const {

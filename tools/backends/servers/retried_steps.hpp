@@ -12,6 +12,7 @@
 
 #include "sim/process/command.hpp"
 #include "tools/backends/servers/passed_runners.hpp"
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
@@ -33,6 +34,10 @@ class RetriedSteps {
   bool empty() const { return retried_.empty(); }
   /// Returns true if each step has been repeated with its own arguments until it has succeeded.
   bool have_succeeded() const;
+  /// Returns the causes of the `FAIL:` lines, even redirected ones, of the failed steps whose
+  /// status is lost: their script never reads the status, or repeats the step in any case.
+  /// REQUIRES: the command has succeeded.
+  std::set<std::string> lost_checks() const;
   /// Returns the output and the reports of the command, without those of the retried steps.
   /// REQUIRES: `text` is all that on_output() has received.
   PassedRunners::Output other_output(std::string_view text) const;
@@ -41,7 +46,8 @@ class RetriedSteps {
   struct Step {
     sim::process::ExecutedProgram program;  // The first of its process.
     std::set<int> processes = {};  // Those of its descendants and itself that have had output.
-    std::string redirected_output = {};  // Written by `processes`.
+    std::string redirected_output = {};        // Written by `processes`.
+    std::set<std::string> failed_checks = {};  // Also those of its failed children.
     sim::Duration ended = {};
     bool has_written_file = false;
     bool is_latest = true;  // Its script has only waited since.
@@ -50,13 +56,17 @@ class RetriedSteps {
   };
   struct Script {
     sim::process::ExecutedProgram program;
+    int process = 0;
     std::set<std::string> paths_read = {};
     bool has_repeated_pass = false;
+    std::set<std::string> lost_checks = {};
     std::vector<Step> failed = {};
     std::vector<sim::process::ExecutedProgram> passed = {};
   };
 
   void begin_step(const sim::process::ExecutedProgram& program, Script& script);
+  ScriptSource source_of(const Script& script) const;
+  void note_failed_checks(std::string_view bytes, int process);
   void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
   FileReader read_file_;
@@ -66,6 +76,7 @@ class RetriedSteps {
   std::map<int, Step> running_;                      // These two are by process id.
   std::map<int, Script> scripts_;
   std::vector<Step> retried_;
+  std::set<std::string> lost_checks_;  // Those of the scripts that have ended.
 };
 
 }  // namespace ordeal::tools

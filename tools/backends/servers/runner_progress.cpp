@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 
 namespace ordeal::tools {
 

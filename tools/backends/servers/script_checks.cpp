@@ -4,8 +4,8 @@
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
-#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {

@@ -16,6 +16,7 @@ namespace {
 
 constexpr std::size_t kCheckWordsMax = 16;  // The names of two checks often begin alike.
 constexpr std::string_view kTargetVariable = "ORDEAL_TARGET=";
+constexpr std::string_view kPrerequisitesVariable = "ORDEAL_PREREQUISITES=";
 
 // Returns the groups of a line that reports a failed target: 2 is its depth, and 4 its name.
 std::vector<std::string> make_error(const std::string& line) {
@@ -189,24 +190,31 @@ bool is_make(const std::string& name) {
 }
 
 bool is_check_cause(const std::string& cause) {
-  static const LogPattern mark("(^| )FAIL(ED)?( |$)");
-  return mark.match(cause) && !cause.starts_with("exit code ") && !cause.starts_with("signal ");
+  static const LogPattern mark("(^| )FAIL(ED)?( |$)"),
+      ending("^(exit [0-9]+|SIG[A-Z0-9]+) (in |\\()");
+  return mark.match(cause) && !ending.match(cause);
 }
 
 // Make exports the variables of its command line, and expands them anew for each recipe.
 void request_target_names(sim::process::Command& command) {
-  prepend_options("GNUMAKEFLAGS", std::string(kTargetVariable) + "$$@", command);
+  prepend_options("GNUMAKEFLAGS",
+                  std::string(kTargetVariable) + "$$@ " + std::string(kPrerequisitesVariable) +
+                      "$$(wordlist\\ 1,200,$$|\\ $$^)",
+                  command);
 }
 
-std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child,
-                                       sim::process::Host& host) {
+std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host) {
   const auto make = is_make(child.parent_name) ? host.find_process(child.parent) : std::nullopt;
   if (!make) return std::nullopt;
+  Recipe recipe;
   for (const std::string& variable : child.program.environment) {
     if (variable.starts_with(kTargetVariable) && variable != kTargetVariable)
-      return failed_target(variable.substr(kTargetVariable.size()), make->folder);
+      recipe.target = failed_target(variable.substr(kTargetVariable.size()), make->folder);
+    if (!variable.starts_with(kPrerequisitesVariable)) continue;
+    for (const std::string& name : split_at(variable.substr(kPrerequisitesVariable.size()), ' '))
+      recipe.prerequisites.push_back(failed_target(name, make->folder).cause);
   }
-  return std::nullopt;
+  return recipe.target.is_step ? std::optional(recipe) : std::nullopt;
 }
 
 // With `-k`, make says so if it gives up a goal because of another target.

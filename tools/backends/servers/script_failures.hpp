@@ -55,12 +55,16 @@ bool is_make(const std::string& name);
 /// Returns true if `cause`, which may be a pattern, is that of a `FAIL:` line.
 bool is_check_cause(const std::string& cause);
 
-/// Makes GNU Make 4.0 and later pass the name of each target to its recipe, for recipe_target().
+/// Makes GNU Make 4.0 and later pass the names of each target and of its first 200 prerequisites to
+/// its recipe, for recipe_of().
 void request_target_names(sim::process::Command& command);
 
-/// If `child` of `host` is a line of a recipe, returns the cause that the failure of its target
-/// has.
-std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child,
-                                       sim::process::Host& host);
+struct Recipe {
+  ExitCause target;                        ///< The cause that the failure of its target has.
+  std::vector<std::string> prerequisites;  ///< The causes for its prerequisites.
+};
+
+/// Returns the recipe of which `child` of `host` is a line, if any.
+std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host);
 
 }  // namespace ordeal::tools

@@ -4,7 +4,6 @@
 
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -26,12 +25,20 @@ class ScriptSource {
 
   /// Returns true if the exit status of `step` decides whether the script runs it again.
   bool may_retry(const sim::process::ExecutedProgram& step) const;
-  /// Returns true if a failure of `step` fails a shell script without a message, wherever that runs
-  /// it: by `set -e`, `step || exit 1` or `step || status=1`.
-  bool fails_silently_with(const sim::process::ExecutedProgram& step) const;
-  /// Returns true if a shell script runs `step` only on its way to a `FAIL:` line.
+  /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
+  /// still stop there, by `set -e` or an exception.
+  bool discards_status_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if a failure of `step` fails the script without a message, wherever that runs it:
+  /// by `set -e`, or by a branch that only exits or records the failure. `is_last` is false if a
+  /// `FAIL:` line has followed that failure, which thus has not ended the script.
+  bool fails_silently_with(const sim::process::ExecutedProgram& step, bool is_last = true) const;
+  /// Returns the source of a check that may have failed without any message or failed program, such
+  /// as `[ $total = 9 ] || status=1`. The script has ended with the exit `code`, after an `output`
+  /// with `FAIL:` lines.
+  std::optional<std::string> silent_check(int code, const std::string& output) const;
+  /// Returns true if the script runs `step` only on its way to a `FAIL:` line.
   bool runs_only_after_failure(const sim::process::ExecutedProgram& step) const;
-  /// Returns true if the `output` of a shell script has a message after which it records a failure,
+  /// Returns true if the `output` of the script has a message after which it records a failure,
   /// as in `echo "wrong total"; status=1`, and that is not a part of a check with a `FAIL:` line.
   bool has_unmarked_failure(const std::string& output) const;
 
@@ -43,22 +50,44 @@ class ScriptSource {
     std::string connector;       // The "&&" or "||" after it, if any.
     std::string function;        // The name of the function that contains it, if any.
     int depth = 0;               // The number of branches and groups that contain it.
-    bool begins_branch = false;  // It follows "else".
+    bool begins_branch = false;  // It follows "else" or the label of a case.
+    bool is_negated = false;
+    std::string source = {};  // The text as the user wrote it, which differs for Python.
+    // The last statement of the condition that decides whether this one runs.
+    std::optional<std::size_t> condition = {};
+    bool is_in_report = false;  // Its branch prints a `FAIL:` line in any case.
+    bool is_silent = false;     // Under its condition, the script only sets variables or ends.
 
+    bool is_message() const;
     bool is_in_loop_condition() const { return keyword == "while" || keyword == "until"; }
   };
 
-  void add_statement(std::string text, std::string connector);
+  void add_statement(std::string text, std::string connector, const std::string& source);
+  bool has_statement(const LogPattern& pattern) const;
+
+  // In script_source_retries.cpp.
+  bool may_hold(const std::string& variable, const sim::process::ExecutedProgram& step) const;
+  std::set<std::size_t> named_calls_of(const sim::process::ExecutedProgram& step) const;
   std::set<std::size_t> calls_of(const sim::process::ExecutedProgram& step) const;
   std::optional<std::size_t> repetition_of(std::size_t call,
                                            const std::set<std::size_t>& calls) const;
-  std::vector<std::size_t> mentions_of(const sim::process::ExecutedProgram& step) const;
-  std::span<const Statement> branch_of(std::size_t index) const;
-  bool reports_failure(std::span<const Statement> branch, bool follows_calls = true) const;
-  bool has_statement(const LogPattern& pattern) const;
+  bool overwrites_status(std::size_t call, const std::set<std::size_t>& calls) const;
   bool decides_repetition(std::size_t call, const std::set<std::size_t>& calls) const;
 
-  std::string python_text_;
+  // In script_source_checks.cpp.
+  void find_branches();
+  std::optional<std::size_t> condition_of_branch(std::size_t index) const;
+  std::vector<std::size_t> mentions_of(const sim::process::ExecutedProgram& step) const;
+  bool follows_failed_program(std::size_t index) const;
+  std::set<std::string> status_variables() const;
+  bool stops_at_errors() const;
+  bool repeats_reported_check(std::size_t index) const;
+  bool may_have_ended_at(std::size_t index, const std::string& output) const;
+  bool records_comparison(std::size_t index, const std::set<std::string>& written) const;
+  bool is_silent_exit(std::size_t index, int code) const;
+
+  std::vector<std::string> environment_;
+  std::set<std::string> reporters_;  // "FAIL", "FAILED", and the functions that may print them.
   std::vector<Statement> statements_;
   std::string function_;  // The rest describes the end of `statements_`.
   int function_depth_ = 0;

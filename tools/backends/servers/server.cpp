@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "sim/net/transport.hpp"
-#include "tools/backends/servers/shell_utilities.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 
 namespace ordeal::tools {

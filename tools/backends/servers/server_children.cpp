@@ -6,7 +6,7 @@
 
 #include "sim/process/inspection.hpp"
 #include "tools/backends/servers/server.hpp"
-#include "tools/backends/servers/shell_utilities.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
@@ -31,17 +31,18 @@ bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
   return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
 }
 
-// Returns true if the guarded key has the status of `child` and ends with `suffix` (see ExitCause).
-// Anything may lie between them, because the whole cause is known only for a main process.
+// Returns true if the guarded key is an exit of `group` with `status` that ends with `suffix` (see
+// ExitCause). Anything may lie between them, because the whole cause is known only for a main
+// process. `status` is a pattern.
 bool is_guarded_exit(const FailurePattern& guarded, const NodeGroup& group,
-                     const sim::process::ChildExit& child, const std::string& suffix = "") {
+                     const std::string& status, const std::string& suffix = "") {
   const FailureKey key = guarded.literal_key();
   const auto matches_with = [&](const char* gap) {
     FailurePattern pattern = FailurePattern::of({.cause = suffix});
-    pattern.cause.insert(0, exit_cause(child.status, "").cause + gap);
+    pattern.cause.insert(0, status + gap);
     return pattern.matches(key);
   };
-  return key.check == kNoCrashProperty && key.subject == group.name && !child.status.is_crash() &&
+  return key.check == kNoCrashProperty && key.subject == group.name &&
          (matches_with("") || matches_with(" *"));
 }
 
@@ -139,9 +140,12 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
   const FailurePattern& guarded = state_->failures().guarded;
-  if (is_guarded_exit(guarded, group_, child) && !is_shell_utility(child.program.name)) {
-    const std::string suffix = supervisor_.printed_cause(child.status).suffix;
-    if (!suffix.empty() && is_guarded_exit(guarded, group_, child, suffix))
+  // A worker may have its own exit code for any error.
+  if (child.status.code != 0 && is_guarded_exit(guarded, group_, "exit") &&
+      !is_shell_utility(child.program.name)) {
+    const ExitCause printed = supervisor_.printed_cause(child);
+    const std::string status = printed.site.empty() ? exit_cause(child.status, "").cause : "exit *";
+    if (!printed.suffix.empty() && is_guarded_exit(guarded, group_, status, printed.suffix))
       supervisor_.note_guarded_child_exit(child.status);
   }
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
@@ -174,7 +178,8 @@ void Server::note_lost_server(const sim::process::ChildExit& child) {
   if (has_failed && !supervised.is_shutting_down && !child.ports.empty()) {
     node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
     if (!is_helper && !is_any_open(child.ports)) supervisor_.count_child_failure(child);
-    if (!is_helper && is_guarded_exit(state_->failures().guarded, group_, child))
+    if (!is_helper && !child.status.is_crash() &&
+        is_guarded_exit(state_->failures().guarded, group_, exit_cause(child.status, "").cause))
       supervisor_.note_guarded_child_exit(child.status);
   }
   if (is_probed) return;

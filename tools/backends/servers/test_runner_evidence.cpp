@@ -16,11 +16,12 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
   const auto has_results = [&](const std::string& text) {
     return !read_output(execution, text, {}).cases.empty();
   };
-  has_test_contact_ |=
-      !probes || execution.is_truncated || test.node != &runner() ||
-      control_.deployment().server_count() == 0 || contacts_.shares_volume(test.node->id()) ||
-      (output.cases.empty() && execution.progress.test_events().empty()) ||
-      has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
+  const bool has_no_server = control_.deployment().server_count() == 1;  // It counts the runner.
+  has_test_contact_ |= !probes || execution.is_truncated || test.node != &runner() ||
+                       has_no_server || contacts_.shares_volume(test.node->id()) ||
+                       (output.cases.empty() && execution.progress.test_events().empty()) ||
+                       has_results(probes->output) ||
+                       has_results(execution.output.substr(0, probes->output_size));
   probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
 }
 

@@ -167,6 +167,8 @@ void TestRunner::check_guarded_script(const Execution& execution) {
   if (!execution.checks) {
     if (!execution.steps->has_target_run(cause))
       guard_doubt_ = "make has not run the " + cause + "; if it was renamed, update guards.breaks";
+    if (execution.steps->has_failed_prerequisite(cause))
+      guard_doubt_ = "a prerequisite of the " + cause + " has failed, and may not have prepared it";
     return;
   }
   const ScriptChecks& checks = *execution.checks;
@@ -191,9 +193,20 @@ void TestRunner::check_guarded_steps(const std::set<std::string>& steps) {
 
 // Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
 // script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
-void TestRunner::note_ignored_step(const Execution& execution) {
+// The same holds for any check whose status a script has lost, unless a runner has reported it.
+void TestRunner::note_ignored_step(const Execution& execution, const TestOutput& output) {
   const FailurePattern& guarded = control_.failures().guarded;
   const std::string& name = execution.test->name;
+  for (const std::string& check : execution.retried_steps.lost_checks()) {
+    const bool is_visible =
+        std::ranges::count(printed_failures(execution.output), check, &ExitCause::cause) != 0;
+    if (!is_visible || !output.cases.empty() || control_.failures().is_known(name, {"", check}) ||
+        follows_server_failure(execution, {"", check}))
+      continue;
+    suspicions_.emplace(name + " succeeded, but ignores the status of a step that failed (" +
+                            check + "); it must fail with that step, or discard the step's output",
+                        kUnconfirmedFailureCode);
+  }
   const std::string cause = guarded.literal_key().cause;
   if (cause.empty() || !guarded.matches(property_failure(name, {"", cause})) ||
       control_.failures().is_known(name, {"", cause}))

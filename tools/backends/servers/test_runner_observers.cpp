@@ -226,7 +226,7 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
     const std::optional<int> code =
-        steps.on_exit(child, recipe_target(child, host), execution.progress.failed_step());
+        steps.on_exit(child, recipe_of(child, host), execution.progress.failed_step());
     if (!code) return;
     host.mask_exit_code(child.id, *code);
     control_.announce(*test.node,

@@ -175,7 +175,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   const std::string& name = execution.test->name;
   const bool has_steps =
       execution.steps && has_failed_step && !control_.failures().is_known(name, {});
-  const auto withhold = [&](const char* reason, const char* code = nullptr) {
+  const auto withhold = [&](const std::string& reason, const char* code = nullptr) {
     unmet_.insert(name + ", past its known failure");
     if (code == nullptr) return void(caveats_.insert(name + reason));
     suspicions_.emplace(name + reason, code);
@@ -200,9 +200,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         "as it ends");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              !output.script_causes.empty()) {
-    withhold(
-        " has a step that fails beside its known failure; end each failed check with a `FAIL:` "
-        "line");
+    const std::optional<std::string>& check = execution.steps->silent_check();
+    withhold((check ? " has a check that prints nothing if it fails (" + *check + "),"
+                    : " has a step that fails") +
+             " beside its known failure; end each failed check with a `FAIL:` line");
   }
 }
 
@@ -253,7 +254,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   drop_unlocated_failures(control_.failures(), test.name, output);
   add_script_causes(execution, status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
-    note_ignored_step(execution);
+    note_ignored_step(execution, output);
   std::vector<ExitCause> other_failures;
   bool is_undecided = false;
   if (execution.steps && status) {

@@ -7,8 +7,8 @@
 #include "tools/backends/servers/result_search.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
-#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -61,7 +61,7 @@ void TestSteps::on_output(std::string_view bytes, int process) {
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
   if (!add_output(bytes)) return;
-  failed_check_writer_ = process;
+  ++failed_check_count_;
   has_failed_after_check_ = false;
 }
 
@@ -149,8 +149,8 @@ void TestSteps::add_results(const std::string& text) {
   for (std::string& line : split_at(text, '\n')) result_lines_.insert(std::move(line));
 }
 
-std::optional<int> TestSteps::on_exit(const ChildExit& child,
-                                      const std::optional<ExitCause>& target, RunnerState run) {
+std::optional<int> TestSteps::on_exit(const ChildExit& child, const std::optional<Recipe>& recipe,
+                                      RunnerState run) {
   Process process = std::move(processes_[child.id]);
   process.run = std::move(run);
   processes_.erase(child.id);
@@ -159,11 +159,15 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child,
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
   pass_on_final_causes(child, process);
   const std::optional<int> code = mask_step(child, process);
-  if (!target) return code;
+  if (!recipe) return code;
   const std::string output = std::exchange(recipe_output_, {});
   const bool has_failed = !code && !child.status.is_success();
-  failed_lines_[target->cause] += has_failed;
-  return has_failed ? mask_recipe(*target, output) : code;
+  Target& target = targets_[recipe->target.cause];
+  target.has_failed |= has_failed;
+  target.has_failed_prerequisite |= std::ranges::any_of(recipe->prerequisites, [this](auto& each) {
+    return has_target_failed(each) || has_failed_prerequisite(each);
+  });
+  return has_failed ? mask_recipe(recipe->target, output) : code;
 }
 
 std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& process) {
@@ -182,19 +186,17 @@ std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& p
 std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process& process) {
   std::vector<std::string> lines = split_at(process.output, '\n');
   std::erase(lines, "");
-  if (failed_check_writer_ == 0) return std::nullopt;
   if (lines.empty()) {
-    const Process& script = processes_[child.parent];
-    has_failed_after_check_ |= child.id > failed_check_writer_ &&
-                               ScriptSource(script.program, script.paths_read, read_file_)
-                                   .fails_silently_with(child.program);
+    processes_[child.parent].silent_failures[step_name(child.program)] = {child.program,
+                                                                          failed_check_count_};
     return std::nullopt;
   }
+  if (failed_check_count_ == 0) return std::nullopt;
   if (std::ranges::none_of(lines, is_failed_check)) {
     has_failed_after_check_ |= !process.has_children && child.id == last_writer_;
     return std::nullopt;
   }
-  note_unmarked_failure(process);
+  note_unmarked_failure(process, child.status);
   const std::vector<ExitCause> causes = script_failures(child.status, process.output, true);
   if (child.status.signal != 0 || child.id != last_writer_ || has_unmarked_failure() ||
       !read_(process.output, process.reports).cases.empty() || !are_known(causes))

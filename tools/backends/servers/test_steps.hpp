@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 
@@ -43,9 +44,9 @@ class TestSteps {
   void on_file_created(const std::string& path, int process);
   void on_file_read(const std::string& path, int process);
   /// Returns the exit code that the parent of `child` must see instead of the real one, if any.
-  /// `target` is its recipe_target(), and `run` is RunnerProgress::failed_step().
+  /// `recipe` is its recipe_of(), and `run` is RunnerProgress::failed_step().
   std::optional<int> on_exit(const sim::process::ChildExit& child,
-                             const std::optional<ExitCause>& target = {}, RunnerState run = {});
+                             const std::optional<Recipe>& recipe = {}, RunnerState run = {});
 
   /// Notes the end of the command's own process. `run` is RunnerProgress::failed_command().
   void on_main_exit(sim::process::ExitStatus status, RunnerState run);
@@ -75,16 +76,24 @@ class TestSteps {
   const std::vector<ExitCause>& masked_causes() const { return masked_causes_; }
   /// Returns `output` without the lines of masked runners, and those that report masked_causes().
   std::string without_masked_lines(std::string_view output) const;
-  /// Returns true if a line of the recipe with this recipe_target() has ended.
-  bool has_target_run(const std::string& cause) const { return failed_lines_.contains(cause); }
+  /// Returns true if a line of the recipe of the target with this `cause` has ended.
+  bool has_target_run(const std::string& cause) const { return targets_.contains(cause); }
   /// Returns true if such a line has failed.
   bool has_target_failed(const std::string& cause) const {
-    return has_target_run(cause) && failed_lines_.at(cause) > 0;
+    return has_target_run(cause) && targets_.at(cause).has_failed;
   }
-  /// Returns true if another check may have failed without a `FAIL:` line: a program has failed
-  /// after the last such line, and has printed something or fails its script. See also
-  /// ScriptSource::has_unmarked_failure().
-  bool has_unmarked_failure() const { return has_failed_after_check_ || has_unmarked_message_; }
+  /// Returns true if that recipe has run only because the failure of another was masked.
+  bool has_failed_prerequisite(const std::string& cause) const {
+    return has_target_run(cause) && targets_.at(cause).has_failed_prerequisite;
+  }
+  /// Returns true if another check may have failed without a `FAIL:` line: a program has printed
+  /// something and failed after the last such line. See also ScriptSource::has_unmarked_failure()
+  /// and silent_check().
+  bool has_unmarked_failure() const {
+    return has_failed_after_check_ || has_unmarked_message_ || silent_check_;
+  }
+  /// Returns a program or a condition that may have failed a script without any message.
+  const std::optional<std::string>& silent_check() const { return silent_check_; }
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
   /// another failure, or counts the failed tests in a way of its own.
   bool has_unexplained_exit() const { return has_unexplained_exit_; }
@@ -101,6 +110,11 @@ class TestSteps {
   bool is_undecided(sim::process::ExitStatus status) const;
 
  private:
+  struct SilentFailure {
+    sim::process::ExecutedProgram program;
+    std::size_t earlier_checks = 0;  // The value of `failed_check_count_` at its exit.
+  };
+
   struct Process {
     sim::process::ExecutedProgram program;
     std::string output;
@@ -108,6 +122,8 @@ class TestSteps {
     std::string piped_input;
     std::set<std::string> reports;
     std::set<std::string> paths_read;
+    // The children that have failed without output, by step_name().
+    std::map<std::string, SilentFailure> silent_failures;
     RunnerState run;                         // Set at its exit.
     std::optional<std::string> epilogue;     // The output since its last run, if that is masked.
     std::set<std::string> masked_receivers;  // The functions that have seen a known subtest pass.
@@ -121,6 +137,11 @@ class TestSteps {
     sim::Duration last_failure_of_child{};
   };
 
+  struct Target {
+    bool has_failed = false;
+    bool has_failed_prerequisite = false;
+  };
+
   struct Step {
     sim::process::ChildExit exit;
     std::string output;
@@ -128,7 +149,7 @@ class TestSteps {
 
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
-  void note_unmarked_failure(const Process& script);
+  void note_unmarked_failure(const Process& script, sim::process::ExitStatus status);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
   bool are_known(const std::vector<ExitCause>& causes) const;
@@ -160,12 +181,13 @@ class TestSteps {
   bool stops_at_failure_ = false;
   bool has_make_stopped_ = false;
   bool has_make_failed_ = false;
-  int failed_check_writer_ = 0;  // The process that has written the last `FAIL:` line.
+  std::size_t failed_check_count_ = 0;  // The number of writes with a `FAIL:` line.
   bool has_failed_after_check_ = false;
   bool has_unmarked_message_ = false;
-  std::string recipe_output_;                // Since the last child of make has ended.
-  std::set<std::string> failed_checks_;      // The `FAIL:` lines, including redirected ones.
-  std::map<std::string, int> failed_lines_;  // Their number in each recipe that has run.
+  std::optional<std::string> silent_check_;
+  std::string recipe_output_;              // Since the last child of make has ended.
+  std::set<std::string> failed_checks_;    // The `FAIL:` lines, including redirected ones.
+  std::map<std::string, Target> targets_;  // Those whose recipes have run, by cause.
   std::vector<ExitCause> masked_causes_;
   std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.

@@ -74,7 +74,7 @@ bool is_tear_down(const std::string& receiver, const std::string& caller) {
 void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   Process& process = processes_[first_process_];
   process.run = std::move(run);
-  if (!status.is_success() && failed_check_writer_ != 0) note_unmarked_failure(process);
+  if (!status.is_success() && failed_check_count_ != 0) note_unmarked_failure(process, status);
   if (process.run.is_masked) {
     end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
   } else if (!masked_status_ || !(status.is_success() || runs_steps(command_.name))) {
@@ -82,9 +82,17 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   }
 }
 
-void TestSteps::note_unmarked_failure(const Process& script) {
-  has_unmarked_message_ |= ScriptSource(script.program, script.paths_read, read_file_)
-                               .has_unmarked_failure(script.output);
+void TestSteps::note_unmarked_failure(const Process& script, ExitStatus status) {
+  if (!read_(script.output, script.reports).cases.empty()) return;
+  const ScriptSource source(script.program, script.paths_read, read_file_);
+  has_unmarked_message_ |= source.has_unmarked_failure(script.output);
+  for (const auto& [name, step] : script.silent_failures) {
+    if (!silent_check_ &&
+        source.fails_silently_with(step.program, step.earlier_checks == failed_check_count_))
+      silent_check_ = name;
+  }
+  if (!silent_check_ && !printed_failures(script.output).empty())
+    silent_check_ = source.silent_check(status.code, script.output);
 }
 
 // A fork that has failed to start a program has the arguments of its parent, but no output.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <map>
 #include <optional>
 
 #include "sim/process/command.hpp"
@@ -25,8 +26,10 @@ struct FramePatterns {
       "(python[23]?|(python|ruby|perl|php|php-fpm|lua)(-?[0-9]+\\.[^+]*)?|nodejs|java|beam(\\.smp)?"
       "|dotnet|"
       "(ba|da|z)?sh|busybox)\\+0x)"};
-  LogPattern node_function{"^(v8::|uv_|node::(Abort|Assert|Environment::|Exit|Spin|Start))"};
-  LogPattern fatal{"FATAL|CRITICAL|[Ff]atal"};
+  LogPattern node_function{
+      "^(v8::|uv_|node::(Environment::|(Abort|Assert|Exit|SpinEventLoop|Start)(\\(|$)))"};
+  // Group 1 is the name of a shared library that has no debugging information.
+  LogPattern library_site{"^([^/]*)\\.so[.0-9]*\\+0x"};
   LogPattern perl{" at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"};
   // A static executable contains the C library, whose internal names are mostly reserved ones.
   LogPattern c_library_function{
@@ -93,9 +96,18 @@ std::vector<SourceFrame> from_first_panic(std::vector<SourceFrame> frames) {
   return frames;
 }
 
+// Returns a frame that names both `inner` and its `caller`.
+SourceFrame with_caller(const SourceFrame& inner, const SourceFrame& caller) {
+  const std::string function =
+      inner.function.empty() ? frame_patterns().library_site.match(inner.location).value_or("")
+                             : inner.function;
+  return {function + (caller.function.empty() ? "" : " from ") + caller.function,
+          inner.location + " from " + caller.location};
+}
+
 // A helper such as `must(err)` or `lookup(state, "term")` fails for many reasons. The result
 // therefore also names the caller that has `message` as a literal, or else the caller of an
-// assertion helper.
+// assertion helper or a shared library.
 std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
                                              const std::string& message = "") {
   const std::optional<SourceFrame> inner = own_frame(frames);
@@ -105,13 +117,35 @@ std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
   };
   const bool is_quoted = std::ranges::any_of(frames, has_message);
   std::erase_if(frames, [&](const SourceFrame& frame) {
-    return is_quoted ? !has_message(frame) : is_assertion_helper(frame.function);
+    return is_quoted ? !has_message(frame)
+                     : is_assertion_helper(frame.function) ||
+                           frame_patterns().library_site.match(frame.location);
   });
   const std::optional<SourceFrame> caller = own_frame(frames);
-  if (!caller || caller->location == inner->location) return inner;
-  return SourceFrame{
-      inner->function + (caller->function.empty() ? "" : " from ") + caller->function,
-      inner->location + " from " + caller->location};
+  return !caller || caller->location == inner->location ? inner : with_caller(*inner, *caller);
+}
+
+// A stack may overflow in any function of a recursion. Returns the first of these by name.
+std::optional<SourceFrame> frame_of_recursion(std::vector<SourceFrame> frames) {
+  std::map<std::string, std::size_t> counts;
+  std::size_t most = 0;
+  for (const SourceFrame& frame : frames) most = std::max(most, ++counts[frame.location]);
+  if (most == 1) return own_frame(frames);  // The recursion is within the interpreter.
+  std::erase_if(frames, [&](const SourceFrame& each) { return 2 * counts[each.location] <= most; });
+  std::ranges::sort(frames, {},
+                    [](const auto& each) { return each.function + ' ' + each.location; });
+  return own_frame(frames);
+}
+
+// A second panic of Go may be a bug of its own, or only end the program after any first one.
+std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
+  if (traceback.exception == "RecursionError" || traceback.exception == "StackOverflowError" ||
+      traceback.heading.ends_with("Maximum call stack size exceeded"))
+    return frame_of_recursion(traceback.frames);
+  const auto first = responsible_frame(from_first_panic(traceback.frames), traceback.message);
+  const auto second = traceback.has_second_panic ? responsible_frame(traceback.frames) : first;
+  return first && second && first->location != second->location ? with_caller(*second, *first)
+                                                                : first;
 }
 
 // Returns the frames of `stack` that are outside runtimes and the C library.
@@ -139,17 +173,20 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
   return own_frame(own) ? own : native;
 }
 
-// Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one,
-// or if an error of Node.js has a `cause`.
-std::string chained_exception(std::string_view output) {
+// Returns e.g. " from KeyError in push" if Python's last exception was raised because of another
+// one, perhaps in a child process, or if an error of Node.js has a `cause`.
+std::string chained_exception(std::string_view output, const std::string& exception) {
   constexpr std::string_view kCause = " [cause]: ";
-  if (const std::size_t cause = output.rfind(kCause);
-      cause != output.npos && output.substr(std::min(output.find("\n}\n", cause), output.size()))
-                                  .starts_with("\n}\n\nNode.js v")) {
+  const std::size_t cause = output.rfind(kCause);
+  const std::size_t end_of_object = std::min(output.find("\n}\n", cause), output.size());
+  if (output.substr(end_of_object).starts_with("\n}\n\nNode.js v")) {
     output.remove_prefix(cause + kCause.size());
   } else {
-    output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
-    if (!output.ends_with("the following exception:")) return "";
+    const std::size_t last = output.rfind("Traceback (most recent call last)");
+    output = output.substr(0, last == output.npos ? 0 : last);
+    if (exception != "CalledProcessError" && !output.ends_with("the following exception:\n\n") &&
+        !output.ends_with("another exception occurred:\n\n"))
+      return "";
   }
   const Traceback wrapped = final_traceback(output);
   const std::optional<SourceFrame> frame = own_frame(wrapped.frames);
@@ -174,7 +211,10 @@ std::string rethrown_exception(std::string_view output,
   if (parts.empty() ||
       std::ranges::count(stack, "__cxa_throw", &sim::process::Frame::function) != 0)
     return "";
-  const std::string words = message_pattern(parts[3], 2);  // Later words are often values.
+  static const LogPattern opening(
+      "^([Ff]ailed to|[Uu]nable to|[Cc]ould not|[Cc]an(not|'t)|[Ee]rror( while| in)?) ");
+  // Later words are often values.
+  const std::string words = message_pattern(opening.replace_all(parts[3], ""), 2);
   return parts[1] + (words.empty() ? "" : " ") + words;
 }
 
@@ -216,39 +256,56 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   const std::string ending = status.signal != 0 ? sim::process::signal_name(status.signal)
                                                 : "exit " + std::to_string(status.code);
   if (status.code == 0 && !status.is_crash()) return {ending, ""};
-  const std::string tail = without_ignored_exceptions(
-      output.substr(output.size() - std::min(output.size(), kTailBytesMax)));
-  output = tail;
+  const std::string text = without_ignored_exceptions(with_logged_traceback(output));
+  output = std::string_view(text).substr(text.size() - std::min(text.size(), kTailBytesMax));
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
-  std::optional<SourceFrame> frame = responsible_frame(
-      traceback.has_second_panic ? traceback.frames : from_first_panic(traceback.frames),
-      traceback.message);
+  std::optional<SourceFrame> frame = responsible_frame(traceback);
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
   if (!frame) frame = responsible_frame(from_first_panic(native_frames(stack)));
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
-  if (!detail.empty()) detail += chained_exception(output);
+  if (!detail.empty()) detail += chained_exception(output, traceback.exception);
   if (const std::string words = exception_message(traceback.heading); !frame && !words.empty())
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
-  if (traceback.is_of_thread && frame_patterns().fatal.match(last_line(output)) &&
-      !is_exception_line(last_line(output)))
-    detail += ", " + exit_message_pattern(output);
-  if (traceback.frames.empty() && status.code != 0 &&
-      (ends_with_message || ends_with_error(output)))
+  const bool has_message = ends_with_message || ends_with_error(output);
+  if (const std::string words = exit_message_pattern(output);
+      traceback.is_of_thread && traceback.has_later_output && has_message && !words.empty())
+    detail += ", " + words;
+  if (traceback.frames.empty() && status.code != 0 && has_message)
     detail = exit_message_pattern(output);
   if (!detail.empty()) suffix += " (" + detail + ')';
-  // Perl's `die` exits with `errno` or 255, so the line before an exit with 1 is a warning.
   const std::vector<std::string> died_at =
-      frame_patterns().perl.groups(status.code > 1 ? last_line(output) : "");
+      frame_patterns().perl.groups(status.code != 0 ? last_line(output) : "");
   return {ending + suffix,
           frame             ? frame->location
           : died_at.empty() ? ""
                             : died_at[2] + ':' + died_at[3],
           suffix};
+}
+
+bool ends_with_programming_error(std::string_view output) {
+  static const LogPattern sanitizer("(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]"),
+      network_error(": (fetch failed|terminated)$"),
+      error(
+          "^(Assertion|Attribute|Index|Key|Name|NoMethod|Range|Recursion|Reference|StackOverflow|"
+          "Type|"
+          "UnboundLocal|ZeroDivision)Error$|^(Arithmetic|ClassCast|ConcurrentModification|"
+          "[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$|^runtime ");
+  const std::string text = without_ignored_exceptions(output);
+  const Traceback traceback = final_traceback(text);
+  // Node.js prints its version after an uncaught error. Its `fetch` throws TypeError for the
+  // network.
+  const bool is_uncaught =
+      last_line(text).starts_with("Node.js v")
+          ? !network_error.match(traceback.heading) && text.find("[cause]: ") == text.npos
+          : !traceback.is_of_thread &&
+                (!traceback.has_later_output || traceback.exception.starts_with("runtime "));
+  return sanitizer.match(text) ||
+         (is_uncaught && error.match(traceback.exception) && own_frame(traceback.frames));
 }
 
 bool ends_with_uncaught_exception(std::string_view output,
@@ -259,7 +316,8 @@ bool ends_with_uncaught_exception(std::string_view output,
   if (std::ranges::any_of(stack, is_interpreter)) return false;  // The program has called exit().
   const std::string text = without_ignored_exceptions(output);
   const Traceback traceback = final_traceback(text);
-  return !traceback.frames.empty() && traceback.frames.back().function == "<module>" &&
+  const std::string outermost = traceback.frames.empty() ? "" : traceback.frames.back().function;
+  return (outermost == "<module>" || outermost == "_run_module_as_main") &&
          is_exception_line(last_line(text));
 }
 

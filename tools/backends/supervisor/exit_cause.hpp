@@ -28,7 +28,11 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 /// Returns true if `output` ends with a traceback of Python's main program. The process then
 /// returns from main(), which `stack` must show, but only once its other threads have ended.
 bool ends_with_uncaught_exception(std::string_view output,
-                                  const std::vector<sim::process::Frame>& stack = {});
+                                  const std::vector<sim::process::Frame>& stack);
+
+/// Returns true if `output` ends with the report of a sanitizer, or with an exception that no fault
+/// of the environment explains, such as TypeError or KeyError.
+bool ends_with_programming_error(std::string_view output);
 
 /// Returns the first constant words of `line`, and of its last clause.
 std::string message_pattern(const std::string& line, std::size_t words_max = 4);

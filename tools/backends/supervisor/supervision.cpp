@@ -164,7 +164,7 @@ std::vector<protocols::Warning> SupervisionCheck::warnings() const {
     if (node.has_guarded_child_exit)
       warnings.push_back({kUnconfirmedFailureCode,
                           "the server of " + world_.node(id).name() +
-                              " still exits with the same code, but now behind a wrapper"});
+                              " still exits in the same way, but now in a child process"});
   }
   if (supervision_.disk_error_exits > 0) {
     warnings.push_back(

@@ -5,6 +5,8 @@
 #include <csignal>
 #include <utility>
 
+#include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/backends/supervisor/traceback.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -28,6 +30,22 @@ constexpr const char* kDiskAdvice =
 
 }  // namespace
 
+void Supervisor::RecentOutput::add(std::string_view bytes, sim::Time now) {
+  constexpr std::size_t kBytesMax = 128 << 10;  // The older half is then dropped.
+  if (now - std::exchange(written_at, now) > kTracebackAgeMax) text.clear();
+  if (text.size() > kBytesMax) {
+    // Python may report any number of ignored errors after the fatal one. The last is incomplete.
+    const std::size_t last = std::min(text.rfind("\nException ignored "), text.size());
+    text.replace(0, last, without_ignored_exceptions(text.substr(0, last)));
+    text.erase(0, text.size() - std::min(text.size(), kBytesMax / 2));
+  }
+  text += bytes;
+}
+
+std::string_view Supervisor::RecentOutput::recent_text(sim::Time now) const {
+  return now - written_at > kTracebackAgeMax ? std::string_view() : text;
+}
+
 Supervisor::Supervisor(sim::Node& node, Supervision& supervision, Options options)
     : node_(node),
       supervision_(supervision),
@@ -44,23 +62,29 @@ Supervisor::~Supervisor() {
 }
 
 sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::Command command) {
-  command.on_main_exit = [this](ExitStatus status) { on_main_exit(status); };
-  command.on_child_exit = [this, next = command.on_child_exit](const auto& child) {
+  command.on_main_exit = [this](ExitStatus status) { on_main_exit(without_handler(status)); };
+  command.on_child_exit = [this, next = command.on_child_exit](sim::process::ChildExit child) {
+    child.status = without_handler(child.status);
     if (next) next(child);
-    if (child.status.is_crash()) on_child_crash(child.status);
+    on_child_exit(child);
   };
   // A program that reads requests writes its responses to standard output.
   command.on_output = [this, next = command.on_output, responds = command.has_input](
                           int stream, std::string_view bytes) {
-    if (stream != 1 || !responds) keep_output(bytes);
+    if (stream != 1 || !responds) {
+      last_output_.add(bytes, node_.kernel().now());
+      process_output_[host_->last_writer()].add(bytes, node_.kernel().now());
+    }
     is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
   command.keeps_last_stack = true;
-  last_output_.clear();
+  last_output_ = {};
+  process_output_.clear();
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
   host.take_crash();  // An earlier crash must not explain this program's failure.
+  crash_.reset();
   launched_at_ = node_.kernel().now();
   has_had_disk_error_ = false;
   if (!state_.unready_since) state_.unready_since = launched_at_;
@@ -102,9 +126,12 @@ void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
   state_.stable_at = *child_failed_at_ + kStableUptime;
 }
 
-ExitCause Supervisor::printed_cause(ExitStatus status) const {
-  if (node_.kernel().now() - last_output_at_ > kTracebackAgeMax) return exit_cause(status, "");
-  return exit_cause(status, last_output_, {}, is_last_output_error_);
+ExitCause Supervisor::printed_cause(const sim::process::ChildExit& child) const {
+  const auto own = process_output_.find(child.id);
+  // The output of the child may have come through a pipe.
+  const RecentOutput& output = own != process_output_.end() ? own->second : last_output_;
+  const std::string_view text = output.recent_text(node_.kernel().now());
+  return exit_cause(child.status, text, {}, is_last_output_error_ && !text.empty());
 }
 
 void Supervisor::note_guarded_child_exit(ExitStatus status) {
@@ -145,7 +172,8 @@ void Supervisor::on_main_exit(ExitStatus status) {
     state_.has_failed = true;
     ProcessFailure failure{event, {}, status};
     if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
-    state_.is_failure_known = fail(std::move(failure), status);
+    state_.is_failure_known =
+        fail(std::move(failure), status, last_output_.recent_text(node_.kernel().now()));
     if (state_.is_failure_known) {
       restarts = ++known_failures_ < kKnownFailuresMax;
       state_.has_failed = !restarts;
@@ -158,11 +186,31 @@ void Supervisor::on_main_exit(ExitStatus status) {
   node_.after(delay, [this] { options_.start(); });
 }
 
-void Supervisor::on_child_crash(ExitStatus status) {
-  const std::string event = "has a child process that died of " + status.text();
-  if (!is_excused_by_disk(status, true)) return void(fail({event}, status));
-  ++supervision_.disk_error_exits;
-  excuse(event + " after a disk error");
+// Returns the status that a process would have had without its handler of crashes.
+ExitStatus Supervisor::without_handler(ExitStatus status) {
+  if (auto latest = host_->take_crash()) crash_ = std::move(latest);
+  const int signal = crash_ && status.code != 0 ? crash_->handled_signal : 0;
+  const bool is_orderly = signal == 0 || (signal == SIGABRT && is_excused_by_disk(status, false));
+  return is_orderly ? status : ExitStatus{0, signal};
+}
+
+// In a language with exceptions, a worker crashes by exiting. A script may run anything, such as a
+// probe that fails until the server is ready.
+void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
+  const auto output = process_output_.extract(child.id);
+  const std::string_view text = output ? output.mapped().recent_text(node_.kernel().now()) : "";
+  const bool has_bug = child.status.code != 0 && !options_.restart && !state_.unready_since &&
+                       !state_.is_shutting_down && !is_shell_utility(child.parent_name) &&
+                       ends_with_programming_error(text);
+  if (!child.status.is_crash() && !has_bug) return crash_.reset();
+  const std::string event = std::string("has a child process that ") +
+                            (has_bug ? "ended with " : "died of ") + child.status.text();
+  if (is_excused_by_disk(child.status, true)) {
+    ++supervision_.disk_error_exits;
+    excuse(event + " after a disk error");
+  } else {
+    fail({event}, child.status, has_bug ? text : last_output_.recent_text(node_.kernel().now()));
+  }
 }
 
 void Supervisor::on_disk_error() {
@@ -179,29 +227,21 @@ bool Supervisor::is_excused_by_disk(ExitStatus status, bool may_abort) const {
 }
 
 void Supervisor::excuse(const std::string& event) {
-  host_->take_crash();
+  crash_.reset();
   supervision_.excused_exits.push_back(instant_text(node_.kernel().now()) + "  " + node_.name() +
                                        ' ' + event);
   options_.log(event);
 }
 
-void Supervisor::keep_output(std::string_view bytes) {
-  constexpr std::size_t kBytesMax = 128 << 10;  // The older half is then dropped.
-  const sim::Time now = node_.kernel().now();
-  if (now - std::exchange(last_output_at_, now) > kTracebackAgeMax) last_output_.clear();
-  if (last_output_.size() > kBytesMax) last_output_.erase(0, last_output_.size() - kBytesMax / 2);
-  last_output_ += bytes;
-}
-
-// Returns true if the failure is known.
-bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
+// `output` is what the process has printed last. Returns true if the failure is known.
+bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_view output) {
   state_.failed_at = node_.kernel().now();
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
-  const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
-  if (status.code != 1 || !ends_with_uncaught_exception(last_output_, thread.stack))
-    keep_output("");
-  state_.failure = failure.cause =
-      exit_cause(status, last_output_, thread.stack, is_last_output_error_);
+  const auto thread = std::exchange(crash_, {}).value_or(sim::process::CrashedThread());
+  if (output.empty() && status.code == 1 &&
+      ends_with_uncaught_exception(last_output_.text, thread.stack))
+    output = last_output_.text;
+  state_.failure = failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

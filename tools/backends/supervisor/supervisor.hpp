@@ -72,21 +72,30 @@ class Supervisor {
   /// Sets SupervisedNode::has_guarded_child_exit, unless a disk error excuses the exit or the
   /// wrapper ends too.
   void note_guarded_child_exit(sim::process::ExitStatus status);
-  /// Returns the cause of an exit with `status` as far as the recent output shows it.
-  ExitCause printed_cause(sim::process::ExitStatus status) const;
+  /// Returns the cause of the exit of `child` as far as the recent output shows it.
+  ExitCause printed_cause(const sim::process::ChildExit& child) const;
   /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
   /// Blocks. `host` is the node's.
   void shut_down(sim::process::Host& host, int signal);
 
  private:
+  struct RecentOutput {
+    void add(std::string_view bytes, sim::Time now);
+    /// Returns `text`, unless that is too old to explain an exit.
+    std::string_view recent_text(sim::Time now) const;
+
+    std::string text;  // Since the writers were last silent for a second.
+    sim::Time written_at{};
+  };
+
+  sim::process::ExitStatus without_handler(sim::process::ExitStatus status);
   void on_main_exit(sim::process::ExitStatus status);
   void count_exit(sim::process::ExitStatus status, sim::Duration uptime);
-  void on_child_crash(sim::process::ExitStatus status);
+  void on_child_exit(const sim::process::ChildExit& child);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
   void excuse(const std::string& event);
-  void keep_output(std::string_view bytes);
-  bool fail(ProcessFailure failure, sim::process::ExitStatus status);
+  bool fail(ProcessFailure failure, sim::process::ExitStatus status, std::string_view output);
   void finish_shutdown();
 
   sim::Node& node_;
@@ -96,9 +105,10 @@ class Supervisor {
   sim::process::Host* host_ = nullptr;
   sim::process::JobId job_ = 0;
   sim::Time launched_at_{};
-  std::string last_output_;  // Since the program was last silent for a second.
-  sim::Time last_output_at_{};
-  bool is_last_output_error_ = false;  // It went to standard error.
+  RecentOutput last_output_;
+  std::map<int, RecentOutput> process_output_;        // By process.
+  std::optional<sim::process::CrashedThread> crash_;  // Of the latest exit, until it is reported.
+  bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;
   int known_failures_ = 0;           // Since the program was last ready.
   bool has_had_disk_error_ = false;  // Since the last launch.

@@ -42,11 +42,29 @@ std::string without_ignored_exceptions(std::string_view output) {
   return text.find("Exception ignored ") == text.npos ? text : report.replace_all(text, "");
 }
 
+std::string with_logged_traceback(std::string_view output) {
+  const std::string_view lines = output.substr(0, output.find_last_not_of("\r\n") + 1);
+  const std::string_view last = lines.substr(lines.rfind('\n') + 1);
+  const std::size_t frame = std::min(last.find("\\n  File \\\""), last.find("\\n    at "));
+  if (frame == last.npos || !last.ends_with('}')) return std::string(output);
+  std::string field;  // The string that is being read, without its escapes.
+  for (std::size_t i = 0; i < last.size() && (i < frame || last[i] != '"'); ++i) {
+    if (last[i] == '"') {
+      field.clear();
+    } else if (last[i] == '\\') {
+      field += last[++i] == 'n' ? '\n' : last[i];
+    } else {
+      field += last[i];
+    }
+  }
+  return field;
+}
+
 Traceback final_traceback(std::string_view output) {
   constexpr int kTrailingLinesMax = 5;
   const TracebackPatterns& patterns = traceback_patterns();
   Traceback traceback;
-  std::string previous, exception, heading;
+  std::string previous, exception, heading, panic;
   int gap = 0;  // The number of lines without indentation since the last frame.
   bool is_python = false, is_of_thread = false;
   const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
@@ -76,8 +94,7 @@ Traceback final_traceback(std::string_view output) {
     } else if (is(patterns.go)) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
     } else if (line.starts_with("\tpanic: ")) {
-      const std::string first = previous.substr(0, previous.rfind(" [recovered"));
-      traceback.has_second_panic |= line.find(first.substr(first.find(' ') + 1)) == line.npos;
+      traceback.has_second_panic |= line.find(panic) == line.npos;
     } else if (is(patterns.rust)) {
       add({"", parts[2]}, true);
     } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.
@@ -93,6 +110,7 @@ Traceback final_traceback(std::string_view output) {
       if (!parts.empty() && !exception.empty()) heading = line;
       if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
       if (line.starts_with("panic: ")) {
+        panic = line.substr(0, line.rfind(" [recovered")).substr(line.find(' '));
         traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
         gap = 0;
       }
@@ -101,6 +119,7 @@ Traceback final_traceback(std::string_view output) {
     }
     previous = line;
   }
+  traceback.has_later_output = gap > 1;
   return traceback;
 }
 

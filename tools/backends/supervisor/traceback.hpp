@@ -20,6 +20,7 @@ struct Traceback {
   bool is_of_thread = false;      ///< Python has reported the end of a thread, not of the process.
   std::string heading = {};       ///< The line that names the exception, except in Python.
   bool has_second_panic = false;  ///< A deferred function of Go has had an unrelated panic.
+  bool has_later_output = false;  ///< More than the line of the exception follows the frames.
 };
 
 /// Returns the last traceback of `output`. It is empty if much other output follows, because the
@@ -28,6 +29,9 @@ Traceback final_traceback(std::string_view output);
 
 /// Returns true for a line such as "KeyError: 'term'".
 bool is_exception_line(const std::string& line);
+
+/// Returns the traceback in the last line of `output` if that is a JSON record, or else `output`.
+std::string with_logged_traceback(std::string_view output);
 
 /// Removes the reports of Python about the errors that it ignores, as in `atexit` and `__del__`.
 std::string without_ignored_exceptions(std::string_view output);
