@@ -169,10 +169,11 @@ class RecoveryPhase final : public DeploymentPhase {
 
   // Equal outputs prove nothing if they are all empty. Fails the run in that case.
   bool has_state(const ReplicaStates& states) {
-    if (std::ranges::any_of(states.readings(), &StateReading::has_text)) return true;
-    control_.fail_to_start(*states.nodes().front(),
-                           "replicas.state fails or prints nothing on every node of " +
-                               states.group().name + ", so no state was compared");
+    if (std::ranges::any_of(states.readings(), &StateReading::has_state)) return true;
+    control_.fail_to_start(
+        *states.nodes().front(),
+        "replicas.state fails, or prints nothing or an error, on every node of " +
+            states.group().name + ", so no state was compared");
     return false;
   }
 

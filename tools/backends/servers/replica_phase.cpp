@@ -9,6 +9,7 @@
 
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
+#include "tools/core/run/evidence.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -48,6 +49,23 @@ class ReplicaPhase final : public DeploymentPhase {
       group.is_done = true;
     }
     return PhaseStep::finished();
+  }
+
+  void add_warnings(std::vector<protocols::Warning>& warnings) const override {
+    for (const Group& group : groups_) {
+      const StateReading& reading = group.states.readings().front();
+      if (group.has_evidence || !reading.is_success() || reading.text.empty() ||
+          reading.has_state())
+        continue;
+      warnings.push_back(
+          {kWeakComparisonCode,
+           "replicas.state of " + group.states.group().name +
+               (reading.lacks_program()
+                    ? " runs a program that is missing"
+                    : " prints no state, but: " +
+                          reading.text.substr(
+                              0, std::min<std::size_t>(reading.text.find('\n'), 100)))});
+    }
   }
 
   bool rechecks_readiness() const override { return false; }
@@ -132,7 +150,7 @@ class ReplicaPhase final : public DeploymentPhase {
       auto key = found->key;
       if (group.options.after) key.cause += " during the run";  // It must not hide a later one.
       context_.properties.report(property_, key, found->description, {found->details});
-    } else if (group.states.readings().front().has_text()) {
+    } else if (group.states.readings().front().has_state()) {
       group.has_evidence = true;
       if (std::ranges::all_of(groups_, is_covered)) context_.properties.held(property_);
     }

@@ -1,6 +1,7 @@
 #include "tools/backends/servers/replica_states.hpp"
 
 #include "tools/backends/servers/state_difference.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -12,9 +13,13 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
   sim::process::Command reader = control.command(node, arguments);
   reader.on_output = [&control, &node, reading, to_log = reader.on_output](int stream,
                                                                            std::string_view bytes) {
+    reading->has_not_found_message |= stream != 1 && bytes.find("not found") != bytes.npos;
     if (stream != 1) return to_log(stream, bytes);
     if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
     control.fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
+  };
+  reader.on_child_exit = [reading](const sim::process::ChildExit& child) {
+    reading->has_failed_to_execute |= child.status.code == 127;
   };
   reading->status = control.run(node, std::move(reader), timeout);
   reading->is_over = true;
@@ -26,6 +31,19 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
 }
 
 }  // namespace
+
+bool StateReading::has_state() const {
+  constexpr std::size_t kMessageBytesMax = 1000;
+  static const LogPattern error(
+      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|[Ee]rror)(: | [0-9])|\\{ *\"error\" "
+      "*: *\"[^\"])");
+  const bool is_error =
+      text.size() < kMessageBytesMax &&
+      (error.match(text) ||
+       ((text.find('\n') >= text.size() - 1 || text.starts_with('<')) && is_unknown_request(text)));
+  return is_success() && !lacks_program() && !is_error &&
+         text.find_first_not_of(" \t\r\n") != text.npos;
+}
 
 // The recovery check fails the run if it has nothing to compare, so it need not require evidence.
 std::size_t agreement_property(const PhaseContext& context) {

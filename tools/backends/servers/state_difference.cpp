@@ -127,4 +127,13 @@ std::vector<std::string> state_difference(const std::string& before, const std::
   return difference;
 }
 
+bool is_unknown_request(const std::string& response) {
+  static const LogPattern refusal(
+      "([Uu]n(known|recognized|supported)|[Nn]o such|[Ii]nvalid|[Bb]ad) "
+      "(sub)?(command|method|operation)|"
+      "404 (Not Found|page not found)|Error code: 404|Method Not Allowed|Cannot (GET|POST) "
+      "/|\"detail\": ?\"Not Found\"");
+  return refusal.match(response).has_value();
+}
+
 }  // namespace ordeal::tools

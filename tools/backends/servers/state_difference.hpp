@@ -17,4 +17,7 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 /// that differs: "different text in role".
 std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin);
 
+/// Returns true if `response` says that the server has no such command or path.
+bool is_unknown_request(const std::string& response);
+
 }  // namespace ordeal::tools

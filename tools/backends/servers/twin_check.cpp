@@ -32,6 +32,12 @@ std::string excerpt_around(const std::string& text, std::size_t focus = 0) {
          (end < text.size() ? " ..." : "");
 }
 
+// Returns false for an acknowledgement, and for the response that a read gives if there is no data.
+bool has_data(const std::string& response) {
+  static const LogPattern empty("^ok( (\"?OK\"?|\\(?nil\\)?|null|None|\\*|\\[]|\\{}|))?$");
+  return !empty.match(response) && !is_unknown_request(response);
+}
+
 std::string timed_line(sim::Time time, const std::string& text) {
   return instant_text(time) + "  " + text;
 }
@@ -165,11 +171,14 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
   if (!have_failed && original != twin) report_difference(original, twin);
   if (is_guarded() && std::ranges::all_of(outcomes, &protocols::Outcome::is_served) &&
+      !is_unknown_request(original) &&
       FailurePattern{.subject = state_.failures().guarded.subject}.matches(
           {.subject = shape_of_command(pending_->command)}))
     guarded_compared_at_ = pending_->time;
+  has_failure_of_both_ |= have_failed && !is_fault_active();
   if (outcomes[0].type == OutcomeType::ok && outcomes[1].type == OutcomeType::ok) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
+    has_response_with_data_ |= has_data(original);
     last_success_ = {pending_->time, "", original};
     skipped_faults_ =
         std::max(skipped_faults_, fault_count() - std::exchange(faults_at_success_, fault_count()));
@@ -216,7 +225,13 @@ std::optional<sim::Time> TwinCheck::first_fault() const {
 std::optional<std::string> TwinCheck::missing_evidence() const {
   if (successes_ == 0) return "no command succeeded on both the original and the twin";
   if (first_fault() > last_success_.time) return "no response was compared after the first fault";
-  return std::nullopt;
+  constexpr std::size_t kUniformMin = 10;
+  if (successes_ < kUniformMin || has_difference_ || has_failure_of_both_ ||
+      (have_responses_varied_ && has_response_with_data_))
+    return std::nullopt;
+  return "every compared response was `" + excerpt_around(last_success_.response) +
+         (have_responses_varied_ ? "`, or had no more data than that" : "`") +
+         "; add commands that read what was written, print their results after `ok`, and mask less";
 }
 
 // Returns true if the scenario is a regression of one command.
@@ -283,7 +298,6 @@ void TwinCheck::finish() {
 }
 
 void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
-  constexpr std::size_t kUniformMin = 10;
   constexpr std::size_t kSkippedFaultsMin = 8;
   if (has_unknown_difference_ || !state_.has_started()) return;
   const auto warn = [&](const std::string& text) {
@@ -302,10 +316,6 @@ void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
         {kPartlyCheckedCode, "the comparison has a known difference, and is incomplete"});
   if (end_reason_) warn(*end_reason_);
   if (const auto missing = missing_evidence()) return warn(*missing);
-  if (successes_ >= kUniformMin && !have_responses_varied_) {
-    warn("every compared response was `" + excerpt_around(last_success_.response) +
-         "`; add commands that read, print their results after `ok`, and mask less");
-  }
   if (skipped_faults_ >= kSkippedFaultsMin && 2 * skipped_faults_ > fault_count()) {
     warn("no command was sent between " + counted(skipped_faults_, "fault") +
          "; leave more than twice the duration of the slowest command between faults");

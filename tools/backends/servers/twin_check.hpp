@@ -99,6 +99,8 @@ class TwinCheck {
   std::size_t skipped_faults_ = 0;                // The most faults between two successes.
   std::optional<sim::Time> guarded_compared_at_;  // The last time; see is_guarded().
   bool have_responses_varied_ = false;
+  bool has_response_with_data_ = false;
+  bool has_failure_of_both_ = false;  // Without a fault, so that it depends on the state.
   std::optional<std::string> end_reason_;
   bool has_known_end_ = false;            // A known crash has ended the comparison.
   std::optional<std::string> one_sided_;  // The text of the warning kNoResponseCode.

@@ -64,7 +64,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD043", "a set-up record, test templates or evidence.clients had no effect"},
     {"EVD044", "a sweep could not use a snapshot, and repeated the start-up"},
     {"EVD045", "a run from a snapshot differed from the same run without it"},
-    {"EVD047", "a twin run ended its comparison early, or compared too little"},
+    {"EVD047", "a comparison of twins or replicas ended early, or compared too little"},
     {"EVD048", "a clock fault turned off the check that leases last for their TTL"},
     {"EVD050", "the checker tests only necessary conditions, and can miss violations"},
     {"EVD051", "a run or its check was still going on when the search ended"},
