@@ -132,10 +132,18 @@ Strings idle_faults_of(const Scenario& regression, SearchTally tally) {
   return idle;
 }
 
+template <class T>
+void add_missing(const std::vector<T>& items, std::vector<T>& list) {
+  for (const T& item : items) {
+    if (std::ranges::count(list, item) == 0) list.push_back(item);
+  }
+}
+
 // A refresh may have found a more frequent bug with the same key, which must not shorten the
 // search.
 void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards) {
   guards.names = former.names;
+  copy_choices_of_user(former, guards);
   const FailureRate rate = former.rate;
   if (rate.failed > 0 && rate.failed * guards.rate.seeds < guards.rate.failed * rate.seeds)
     guards.rate = rate;
@@ -148,7 +156,6 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
                          RegressionGuard& guards) {
   const std::optional<GuardedTest>& failed = result.cluster.guarded_test;
   if (!failed && !is_target_cause(key.cause)) return;
-  const std::vector<KnownFailure> known = regression.known_failures;
   regression.known_failures.emplace_back().pattern = FailurePattern::of(key);
   const RunResult continued = run_and_confirm(regression);
   if (failed) {
@@ -158,8 +165,7 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
     return;
   }
   for (const RunFailure& other : continued.failures()) {
-    if (other.key.check == key.check && other.key != key && is_target_cause(other.key.cause) &&
-        is_known(known, other.key))
+    if (other.key.check == key.check && other.key != key && is_target_cause(other.key.cause))
       guards.others.push_back(FailurePattern::exactly(other.key));
   }
 }
@@ -201,11 +207,17 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
   guards.rules = count_rules(regression, key, tally, jobs);
-  guards.held = find_held_properties(regression, original, jobs);
-  std::ranges::move(find_held_checks(regression, original, jobs), std::back_inserter(guards.held));
+  add_missing(find_held_properties(regression, original, jobs), guards.held);
+  add_missing(find_held_checks(regression, original, jobs), guards.held);
   regression.drawn.reset();
   guards.breaks = FailurePattern::of(key);
   return regression;
+}
+
+void copy_choices_of_user(const RegressionGuard& former, RegressionGuard& guards) {
+  guards.budget = former.budget;
+  add_missing(former.held, guards.held);
+  add_missing(former.others, guards.others);
 }
 
 // A copy of the bug's own entry would outlive the fix, and excuse a recurrence. A broader entry

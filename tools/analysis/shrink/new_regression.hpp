@@ -17,4 +17,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
 void exclude_from_known(const FailureKey& key, const std::set<std::string>& fault_kinds,
                         std::vector<KnownFailure>& entries);
 
+/// Gives `guards` the budget, the held checks and the other failures of `former`, which guards the
+/// same bug and which its user may have edited.
+void copy_choices_of_user(const RegressionGuard& former, RegressionGuard& guards);
+
 }  // namespace ordeal::tools

@@ -67,7 +67,7 @@ std::optional<std::string> doubt_about_known_failures(const Scenario& regression
       return "the known failure at " + key.site + " may be this bug, or come before it";
     if (is_known(regression.known_failures, key) && is_other_end_of_script(*regression.guards, key))
       return "the known failure " + FailurePattern::of(key).text() +
-             " may end the command before this bug";
+             " may end the command before this bug; if it does not, add it to guards.others";
     if (is_known(regression.known_failures, key) && may_be_renamed_crash(*regression.guards, key))
       return "the known crash " + FailurePattern::of(key).text() +
              " may be this bug after an edit; if it is not, add it to guards.others";

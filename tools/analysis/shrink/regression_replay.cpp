@@ -8,12 +8,23 @@
 #include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/analysis/shrink/regression_search.hpp"
+#include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+// Returns false for the keys that choose the programs or their settings, where a fix may be. The
+// others say how the system is exercised or checked.
+bool may_hide_bug(const std::string& path) {
+  const std::string section = path.substr(0, path.find_first_of(".["));
+  return !contains(
+             {"nodes", "settings", "project", "source_root", "compose", "known_failures", "seeds"},
+             section) &&
+         path != "clients.command";
+}
 
 class RegressionReplay {
  public:
@@ -30,6 +41,9 @@ class RegressionReplay {
   }
 
   RegressionResult run() {
+    for (const std::string& path : paths_of_sets(options_.sets)) {
+      if (may_hide_bug(path)) doubt_ = "--set " + path + " may hide the bug";
+    }
     RunResult saved;
     compare_programs(regression_.backend->hashes_of_run(
         [&] { saved = run_and_confirm(regression_); }, guards_.binaries));

@@ -220,8 +220,13 @@ bool has_faults(const Scenario& scenario) {
 }
 
 void record_source(Scenario& regression, const std::filesystem::path& file,
-                   const std::filesystem::path& folder) {
-  const std::optional<Scenario> loaded = reload_scenario(file, regression.backend->spec());
+                   const std::filesystem::path& folder, const std::string& former_text) {
+  const protocols::ProtocolSpec& spec = regression.backend->spec();
+  std::optional<Scenario> loaded = reload_scenario(file, spec);
+  if (loaded && !loaded->guards) {
+    if (auto former = reload_scenario_text(former_text, spec, loaded->location.file))
+      loaded = former;
+  }
   if (!loaded || (loaded->guards && loaded->guards->source.empty())) return;
   const std::filesystem::path source = loaded->guards
                                            ? folder_of_file(*loaded) / loaded->guards->source

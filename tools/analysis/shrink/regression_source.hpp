@@ -17,8 +17,10 @@ namespace ordeal::tools {
 /// Sets `guards.source` and `guards.source_keys` of a regression that will be written to `folder`.
 /// If `file` is a regression, its source is used. Does nothing for a file outside the project, that
 /// is, outside the working directory and the parent of `folder`.
+/// If `former_text` is a scenario, it is what `file` held when the failure was found. The changes
+/// since then count as edits.
 void record_source(Scenario& regression, const std::filesystem::path& file,
-                   const std::filesystem::path& folder);
+                   const std::filesystem::path& folder, const std::string& former_text = "");
 
 /// Returns the input of fuzzer_like() that repeats the `sim fuzz` command which found the bug. The
 /// keys `fixed` have the values of the original scenario. Returns nullopt if there was no such

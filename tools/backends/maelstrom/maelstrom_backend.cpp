@@ -32,8 +32,11 @@ std::string resolve_argument(const Document& document, const std::string& token)
   const std::filesystem::path beside =
       std::filesystem::path(document.source().name()).parent_path() / token;
   std::error_code ignored;
-  return std::filesystem::is_regular_file(beside, ignored) ? beside.lexically_normal().string()
-                                                           : token;
+  if (!std::filesystem::is_regular_file(beside, ignored)) return token;
+  // If ".." follows a link, removing both leads to another file.
+  const std::filesystem::path normal = beside.lexically_normal();
+  return std::filesystem::equivalent(beside, normal, ignored) ? normal.string()
+                                                              : relative_file(beside, ".");
 }
 
 // Returns an empty list after reporting an error.

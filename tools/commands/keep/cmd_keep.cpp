@@ -41,7 +41,8 @@ Result<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation
   return read.front();
 }
 
-Status check_refresh(const ReferencedRun& run, const Invocation& call) {
+// Returns the regression that `run` refreshes.
+Result<Scenario> refreshed_regression(const ReferencedRun& run, const Invocation& call) {
   if (call.has(flag::kOutput))
     return usage_error("CLI007", "--refresh and --output exclude each other");
   const Scenario& scenario = run.scenario.scenario;
@@ -52,10 +53,46 @@ Status check_refresh(const ReferencedRun& run, const Invocation& call) {
                        "--refresh needs a saved run in which the failure of a regression has "
                        "recurred; keep any other run without the flag");
   }
-  if (!has_ambiguous_key(*kept->guards)) return {};
+  if (!has_ambiguous_key(*kept->guards)) return *kept;
   return usage_error("CLI007",
                      "--refresh could replace the guarded bug by one in guards.others that differs "
                      "only in its site; keep the run without the flag");
+}
+
+// Returns the run in whose scenario the regression will search. A minimal counterexample is too
+// small for that, because a harmless edit can put the bug out of its reach.
+Result<ReferencedRun> unshrunk_run(const ReferencedRun& run, const Invocation& call) {
+  const std::filesystem::path file = run.scenario.file;
+  std::filesystem::path folder = run.stored ? run.stored->unshrunk_run : "";
+  if (folder.empty() && file.filename() == kCounterexampleFile) folder = file.parent_path();
+  const Result<StoredRun> stored = read_run(folder);
+  if (!folder.empty() && stored.ok())
+    return referenced_run(folder, call.value(flag::kRunsDir), call.color(), call.specs, call.env);
+  if (!folder.empty() || run.scenario.scenario.shrunk != Shrunk::partly) {
+    call.env.err << list_item_line("warning: ",
+                                   "this run has been shrunk, so the regression cannot search the "
+                                   "scenario in which the failure was found. If you have the saved "
+                                   "run of that scenario, keep it instead");
+  }
+  return run;
+}
+
+// The programs may have changed since the run was saved, or may be missing from this folder.
+Status check_same_failure(const ReferencedRun& run, const Invocation& call) {
+  if (!run.stored || run.stored->code.empty() || run.stored->sim != sim_version()) return {};
+  const Scenario scenario = single_run_scenario(run.scenario.scenario, run.seed, {});
+  const RunResult result = run_and_confirm(scenario);
+  const RunRecord record = record_of(scenario, result);
+  if (!has_failed(result) || (record.key.code == run.stored->code &&
+                              (run.stored->cause.empty() || record.key.cause == run.stored->cause)))
+    return {};
+  return Error{
+      ExitCode::usage,
+      call.positionals[0] +
+          " now has another failure than the saved one: " + FailurePattern::of(record.key).text() +
+          ". Check the programs and the working folder. To keep the new failure, first run " +
+          sim_command("run " + shell_quote(run.stored->scenario_yaml())),
+      "RUN002"};
 }
 
 // A run with several kinds of fault may have two bugs with one key. Only shrinking shows which
@@ -190,15 +227,19 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
-  if (call.has(flag::kRefresh)) ORDEAL_TRY(check_refresh(run, call));
+  std::optional<Scenario> former;
+  if (call.has(flag::kRefresh)) former = ORDEAL_TRY(refreshed_regression(run, call));
+  ORDEAL_TRY(check_same_failure(run, call));
+  const ReferencedRun found_in = ORDEAL_TRY(unshrunk_run(run, call));
   // A regression must not grow with each refresh. If nothing smaller is found, the run is kept as
   // it is.
-  if (call.has(flag::kRefresh) || has_unclear_cause(run))
+  if (former || has_unclear_cause(run))
     std::ignore =
         shrink_to_file(run, call.positionals[0], counterexample_path(run), flags, call.env);
   const ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
   std::optional<Scenario> regression = new_regression(
-      validated.scenario, single_run_scenario(run.scenario.scenario, run.seed, {}), flags.jobs);
+      validated.scenario, single_run_scenario(found_in.scenario.scenario, found_in.seed, {}),
+      flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!regression) {
     const RunRecord record = record_of(validated.scenario, run_and_confirm(validated.scenario));
@@ -212,15 +253,21 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const std::string since =
       "Kept " + utc_text(today) + " with sim " + sim_version() + ", of " + name + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
-  if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
-  const std::filesystem::path source = run.stored ? run.stored->scenario_file : run.scenario.file;
-  record_stated_settings(*regression, run.scenario.scenario);
-  record_source(*regression, source,
-                call.has(flag::kRefresh) ? source.parent_path().string() : folder);
-  const SavedRegression kept = ORDEAL_TRY(
-      call.has(flag::kRefresh)
-          ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)
-          : save_regression(folder, *regression, since, *validated.spec));
+  if (former) {
+    regression->name = former->name;
+    regression->known_failures = former->known_failures;
+    copy_choices_of_user(*former->guards, *regression->guards);
+  }
+  const std::optional<StoredRun>& stored = found_in.stored;
+  const std::filesystem::path source = stored ? stored->scenario_file : run.scenario.file;
+  record_stated_settings(*regression, found_in.scenario.scenario);
+  record_source(*regression, source, former ? source.parent_path().string() : folder,
+                stored ? stored->source_text : "");
+  Scenario untitled = *regression;
+  untitled.about.clear();  // The comments of the file have it.
+  const SavedRegression kept =
+      ORDEAL_TRY(former ? rewrite_regression(run.stored->scenario_file, untitled, *validated.spec)
+                        : save_regression(folder, *regression, since, *validated.spec));
   warn_of_lost_source(source, *validated.spec, call.env);
   return print_outcome(kept, *regression, run.stored ? folder_of_run(run).string() : name,
                        !run.stored || validated.file != run.scenario.file, call);

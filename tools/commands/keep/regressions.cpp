@@ -98,12 +98,6 @@ Result<SavedRegression> save_regression(const fs::path& folder, Scenario regress
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));
   const fs::path file = folder / (regression.name + ".yaml");
-  return write_regression(file, std::move(regression), since, spec);
-}
-
-Result<SavedRegression> write_regression(const fs::path& file, Scenario regression,
-                                         const std::string& since,
-                                         const protocols::ProtocolSpec& spec) {
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(file)));
   return write_with_head(file, head, std::move(regression), spec);

@@ -25,11 +25,6 @@ Result<SavedRegression> save_regression(const std::filesystem::path& folder, Sce
                                         const std::string& since,
                                         const protocols::ProtocolSpec& spec);
 
-/// Like save_regression(), but writes `file` even if it exists.
-Result<SavedRegression> write_regression(const std::filesystem::path& file, Scenario regression,
-                                         const std::string& since,
-                                         const protocols::ProtocolSpec& spec);
-
 /// Replaces the regression in `file`. The comments of the file move to its top.
 Result<SavedRegression> rewrite_regression(const std::filesystem::path& file, Scenario regression,
                                            const protocols::ProtocolSpec& spec);

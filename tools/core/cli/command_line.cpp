@@ -8,6 +8,7 @@
 #include "checkers/options/semantics.hpp"
 #include "tools/core/cli/help.hpp"
 #include "tools/core/report/test_case.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -164,6 +165,21 @@ void invalidate_junit_report(const Args& arguments, const Invocation& call) {
   (void)write_file_atomically(file, junit_xml({unfinished}));  // The final write reports an error.
 }
 
+// In `--junit scenarios/*.yaml`, the name of the report is missing. Only `sim shrink` replaces a
+// scenario, if that is an earlier result.
+Status protect_scenarios(const Invocation& call) {
+  for (const Flag* output : {&flag::kJunit, &flag::kDiagram, &flag::kOutput}) {
+    const auto file = declares(call.command, *output) ? call.value(*output) : std::nullopt;
+    if (!file || !is_scenario_file(*file) ||
+        (output == &flag::kOutput &&
+         read_file_or_empty(*file).find("\nshrunk:") != std::string::npos))
+      continue;
+    return usage_error("CLI007", std::string(output->name) + " would overwrite the scenario " +
+                                     *file + "; name another file");
+  }
+  return {};
+}
+
 Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   call.arguments = arguments;
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
@@ -181,6 +197,7 @@ Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   }
   if (call.has(flag::kHelp)) return print_plain(command_help(call.command), call.env);
   if (call.has(flag::kShortHelp)) return print_plain(short_command_help(call.command), call.env);
+  ORDEAL_TRY(protect_scenarios(call));
   if (declares(call.command, flag::kNoExec)) call.env.no_exec = call.has(flag::kNoExec);
   return call.command.run(call);
 }

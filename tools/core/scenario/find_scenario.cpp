@@ -1,9 +1,11 @@
 #include "tools/core/scenario/find_scenario.hpp"
 
 #include <algorithm>
+#include <set>
 #include <system_error>
 
 #include "tools/core/scenario/failure_key.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
@@ -12,6 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kEnding = ".yaml";
+constexpr const char* kOtherEnding = ".yml";
 constexpr const char* kHere = "scenarios";
 
 // Returns `path`, or else `path` + ".yaml", if that file exists. Otherwise returns an empty path.
@@ -44,12 +47,34 @@ bool is_scenario_folder(const std::string& name, const std::vector<std::string>&
   return !name.empty() && (is_there(".") || std::ranges::any_of(folders, is_there));
 }
 
-std::vector<fs::path> list_scenario_files(const fs::path& folder) {
-  std::vector<fs::path> files;
+bool is_scenario_file(const fs::path& file) {
   std::error_code ignored;
-  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, ignored)) {
-    if (entry.path().filename() == kKnownFailuresFile) continue;
-    if (entry.path().extension() == kEnding) files.push_back(entry.path());
+  return (file.extension() == kEnding || file.extension() == kOtherEnding) &&
+         fs::is_regular_file(file, ignored) &&
+         ('\n' + read_file_or_empty(file)).find("\nsim:") != std::string::npos;
+}
+
+std::vector<fs::path> list_scenario_files(const fs::path& folder) {
+  std::vector<fs::path> files, roots = {folder};
+  std::set<fs::path> seen;
+  std::error_code ignored;
+  for (std::size_t next = 0; next < roots.size(); ++next) {
+    if (!seen.insert(fs::canonical(roots[next], ignored)).second) continue;
+    std::set<fs::path> links;
+    for (fs::recursive_directory_iterator each(roots[next], ignored), end; each != end; ++each) {
+      const fs::path& path = each->path();
+      if (!each->is_directory(ignored)) {
+        // A link may lead to an application, which has other YAML files.
+        if (path.extension() == kEnding && next == 0 ? path.filename() != kKnownFailuresFile
+                                                     : is_scenario_file(path))
+          files.push_back(path);
+      } else if (!each->is_symlink(ignored)) {
+        if (!seen.insert(fs::canonical(path, ignored)).second) each.disable_recursion_pending();
+      } else if (fs::relative(folder, path, ignored).native().starts_with("..")) {
+        links.insert(path);  // The target does not contain `folder` itself.
+      }
+    }
+    roots.insert(roots.end(), links.begin(), links.end());
   }
   std::sort(files.begin(), files.end());
   return files;

@@ -23,8 +23,12 @@ std::string suggest_scenario(const std::string& name, const std::vector<std::str
 /// `folders`.
 bool is_scenario_folder(const std::string& name, const std::vector<std::string>& folders);
 
-/// Returns all scenario files under `folder`, recursively and sorted. Empty if the directory does
-/// not exist.
+/// Returns true if `file` ends with .yaml or .yml, and has the key `sim` in the first column.
+bool is_scenario_file(const std::filesystem::path& file);
+
+/// Returns the scenarios under `folder`, sorted: each .yaml file, and each is_scenario_file().
+/// Behind a link, only the latter count. Visits no directory twice. Empty if the directory does not
+/// exist.
 std::vector<std::filesystem::path> list_scenario_files(const std::filesystem::path& folder);
 
 /// Returns the name under which find_scenario() finds `file`, which lies under the directory

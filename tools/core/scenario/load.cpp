@@ -238,8 +238,9 @@ std::optional<Scenario> reload_scenario(const std::string& name,
 }
 
 std::optional<Scenario> reload_scenario_text(const std::string& text,
-                                             const protocols::ProtocolSpec& spec) {
-  return scenario_running(spec, load_scenario_text("-", text, spec, {}, reload_options(spec)));
+                                             const protocols::ProtocolSpec& spec,
+                                             const std::string& name) {
+  return scenario_running(spec, load_scenario_text(name, text, spec, {}, reload_options(spec)));
 }
 
 }  // namespace ordeal::tools

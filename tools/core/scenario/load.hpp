@@ -51,8 +51,9 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
 /// earlier. Returns nullopt if it has errors or runs anything else.
 std::optional<Scenario> reload_scenario(const std::string& name,
                                         const protocols::ProtocolSpec& spec);
-/// Like reload_scenario(), but parses `text`.
+/// Like reload_scenario(), but parses `text` as the contents of the file `name`.
 std::optional<Scenario> reload_scenario_text(const std::string& text,
-                                             const protocols::ProtocolSpec& spec);
+                                             const protocols::ProtocolSpec& spec,
+                                             const std::string& name = "-");
 
 }  // namespace ordeal::tools

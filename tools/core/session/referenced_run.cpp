@@ -75,9 +75,14 @@ Result<NamedFile> named_file(const std::string& argument, const std::string& run
 
 Result<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
                                        const std::string& runs, Environment& env) {
+  const auto is_known_list = [](const std::filesystem::path& path) {
+    return path.filename() == kKnownFailuresFile;
+  };
   NamedScenarios named;
   for (const std::string& argument : arguments) {
     const NamedFile file = ORDEAL_TRY(named_file(argument, runs, "scenario.yaml", env));
+    // A pattern such as "*.yaml" matches that file too.
+    if (is_known_list(argument) && !std::ranges::all_of(arguments, is_known_list)) continue;
     std::error_code ignored;
     if (!std::filesystem::is_directory(file.file, ignored)) {
       named.files.push_back(file);

@@ -196,9 +196,12 @@ TestCase& RunSession::add_case(const ValidatedScenario& validated, TestCase::Sta
   const std::filesystem::path file = validated.scenario.location.file;
   const std::string folder = file.lexically_normal().parent_path().filename().string();
   const auto now = std::chrono::steady_clock::now();
+  // With `--seeds`, a sweep of the saved run follows the replay of a regression.
+  const bool follows_replay =
+      validated.scenario.guards && !cases_.empty() && cases_.back().file == file;
   TestCase& test = cases_.emplace_back();
   test.folder = folder.empty() ? validated.scenario.protocol : folder;
-  test.name = validated.scenario.name;
+  test.name = validated.scenario.name + (follows_replay ? " with other seeds" : "");
   test.file = file.string();
   test.status = status;
   test.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(now - opened_).count();
@@ -213,12 +216,12 @@ void RunSession::interrupt(int signal) {
 }
 
 void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
-  if (Watchdog::interrupted() == Watchdog::kTimeIsUp) {
-    warn(validated.scenario.name + " did not end within the time of --for, so it has no verdict");
-    end_with(ExitCode::inconclusive);
-  }
   skipped_ += std::min(runs, UINT64_MAX - skipped_);
-  add_case(validated, TestCase::Status::skipped);
+  if (Watchdog::interrupted() != Watchdog::kTimeIsUp)
+    return void(add_case(validated, TestCase::Status::skipped));
+  report_unchecked(
+      validated.file,
+      validated.scenario.name + " did not end within the time of --for, so it has no verdict");
 }
 
 void RunSession::close(const ValidatedScenario& validated, const SweepSummary& summary) {

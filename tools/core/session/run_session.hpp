@@ -110,6 +110,7 @@ class RunSession {
   std::string hash_own_code() const;
   bool lacks_results(const Scenario& scenario);
   void check_omitted_failures(const ValidatedScenario& validated);
+  void check_unused_failures(const std::vector<ValidatedScenario>& scenarios);
   void check_shards(const std::vector<ValidatedScenario>& scenarios);
   void report_unchecked(const std::string& path, const std::string& text);
   void count_known_failures(const Scenario& scenario, const RunRecord& record);

@@ -105,8 +105,27 @@ void RunSession::check_omitted_failures(const ValidatedScenario& validated) {
   }
 }
 
+// The command runs the seeds of another build again, but not those of another scenario.
+void RunSession::check_unused_failures(const std::vector<ValidatedScenario>& scenarios) {
+  for (const auto& [origin, source] : shard_results_.sources()) {
+    const bool is_covered = std::ranges::any_of(scenarios, [&](const ValidatedScenario& each) {
+      const RunOrigin& own = origin_of(each.scenario);
+      return own == origin ||
+             (own.scenario_hash == origin.scenario_hash && own.overrides == origin.overrides &&
+              (flags_.seeds || source.timed_shards.empty()));
+    });
+    if (is_covered || source.failed_seeds.empty()) continue;
+    report_unchecked(source.first_file.string(),
+                     source.first_file.string() + " has results of " + source.scenario +
+                         " with other flags, programs or another scenario, including " +
+                         counted(source.failed_seeds.size(), "failure") +
+                         "; merge them separately, or remove them");
+  }
+}
+
 void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) {
   if (flags_.results.empty()) return;
+  check_unused_failures(scenarios);
   if (flags_.seeds) {  // The command runs the missing seeds itself.
     for (const ValidatedScenario& each : scenarios) check_omitted_failures(each);
     return;
@@ -146,12 +165,6 @@ void RunSession::check_shards(const std::vector<ValidatedScenario>& scenarios) {
     if (is_used && !source.missing_shards().empty()) {
       report_unchecked(namesake->file, "--results has no run of " + source.scenario +
                                            " from shard " + joined(source.missing_shards(), ", "));
-    } else if (!is_used && !source.failed_seeds.empty()) {
-      report_unchecked(namesake->file,
-                       source.first_file.string() + " has results of " + source.scenario +
-                           " with other flags, programs or another scenario, including " +
-                           counted(source.failed_seeds.size(), "failure") +
-                           "; merge them separately, or remove them");
     }
   }
 }

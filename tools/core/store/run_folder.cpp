@@ -10,6 +10,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/text.hpp"
@@ -27,6 +28,10 @@ void inherit_source(const RunToSave& run, Json& manifest) {
   const Result<StoredRun> earlier = read_run(file.parent_path());
   if (!earlier.ok()) return;
   manifest["scenario_file"] = earlier->scenario_file;
+  manifest["source_text"] = earlier->source_text;
+  const fs::path unshrunk =
+      file == earlier->scenario_yaml() ? earlier->unshrunk_run : earlier->folder;
+  if (!unshrunk.empty()) manifest["unshrunk_run"] = unshrunk.string();
   if (earlier->stated_settings && file == earlier->scenario_yaml() &&
       std::ranges::none_of(run.arguments,
                            [](const std::string& each) { return each.starts_with("--set"); }))
@@ -46,6 +51,9 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
   for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
   if (!scenario.settings.empty()) manifest["stated_settings"] = scenario.stated_settings;
+  if (std::error_code ignored;
+      !scenario.guards && fs::is_regular_file(scenario.location.file, ignored))
+    manifest["source_text"] = read_file_or_empty(scenario.location.file);
   inherit_source(run, manifest);
   manifest.update(to_json(run.record));
   if (run.before_failure)
@@ -199,6 +207,9 @@ Result<StoredRun> read_run(const fs::path& folder) {
   try {
     stored.scenario = json.at("scenario");
     stored.scenario_file = json.at("scenario_file");
+    stored.source_text = json.value("source_text", std::string());
+    stored.unshrunk_run = json.value("unshrunk_run", std::string());
+    stored.cause = json.value("/key/cause"_json_pointer, std::string());
     stored.arguments = json.value("argv", std::vector<std::string>());
     if (const auto stated = json.find("stated_settings"); stated != json.end())
       stored.stated_settings = stated->get<std::vector<std::string>>();

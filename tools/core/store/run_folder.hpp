@@ -122,6 +122,8 @@ struct StoredRun {
   std::filesystem::path folder;
   std::string scenario;
   std::string scenario_file;
+  std::string source_text;  ///< The contents that `scenario_file` had. Empty in version 0.3.
+  std::filesystem::path unshrunk_run;  ///< The folder whose minimal.yaml was run, if any.
   std::vector<std::string> arguments;  ///< The command line that produced the run.
   /// Those of `scenario_file` and of `--set`. Version 0.3 did not record them.
   std::optional<std::vector<std::string>> stated_settings;
@@ -133,6 +135,7 @@ struct StoredRun {
   std::string verdict;
   std::string code;                         ///< The code of RunRecord::key.
   std::string violated;                     ///< The check of RunRecord::key.
+  std::string cause;                        ///< Its cause. Empty in version 0.3.
   std::optional<sim::Time> before_failure;  ///< See RunToSave.
   bool is_nondeterministic = false;         ///< true if the same arguments do not reproduce the run
   sim::Overrides control_overrides;         ///< Not in scenario.yaml; see ChoiceResult.
