@@ -218,12 +218,6 @@ std::string rethrown_exception(std::string_view output,
   return parts[1] + (words.empty() ? "" : " ") + words;
 }
 
-// Returns the beginning of the last line that is not empty.
-std::string last_line(std::string_view output) {
-  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
-  return std::string(output.substr(output.rfind('\n') + 1, 500));
-}
-
 // A test script prints a line such as "FAIL: money lost" to either stream, and many servers log
 // their errors to standard output.
 bool ends_with_error(std::string_view output) {
@@ -231,21 +225,6 @@ bool ends_with_error(std::string_view output) {
       "^([Ff]ail(ed)?|FAIL(ED)?|[Ee]rror|[Ff]atal): "
       "|(^|[^A-Z_])(FATAL|CRITICAL|ERROR)[^A-Z_]|level.{1,4}(error|fatal)");
   return error.match(last_line(output)).has_value();
-}
-
-// Returns the words of a message that are neither values nor the prefix of a logger.
-std::vector<std::string> constant_words(const std::string& text) {
-  // Several words in double quotes may be the message of a structured log.
-  static const LogPattern values("[ :]\"[^\" ]*\"|[ (]'[^']*'|=[^ \"]+|[^ \"]*[0-9/][^ \"]*"),
-      separators("[^A-Za-z_]+"),
-      filler(
-          "^(.?|fatal|error|critical|root|level|time|msg|message|utc|gmt|mon|tue|wed|thu|fri|sat|"
-          "sun|jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)$");
-  std::vector<std::string> words =
-      split_at(separators.replace_all(values.replace_all(text, " "), " "), ' ');
-  std::erase_if(words,
-                [](const std::string& word) { return filler.match(lower_case(word)).has_value(); });
-  return words;
 }
 
 }  // namespace
@@ -319,42 +298,6 @@ bool ends_with_uncaught_exception(std::string_view output,
   const std::string outermost = traceback.frames.empty() ? "" : traceback.frames.back().function;
   return (outermost == "<module>" || outermost == "_run_module_as_main") &&
          is_exception_line(last_line(text));
-}
-
-std::string exit_message_pattern(std::string_view output) {
-  static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1");
-  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
-  // node.hpp prints the request after the error.
-  if (const std::size_t last = output.rfind('\n');
-      output.substr(last + 1).starts_with("while handling {"))
-    output = output.substr(0, last);
-  const std::string line(output.substr(output.rfind('\n') + 1, 500));
-  return routine.match(line) ? "" : message_pattern(line);
-}
-
-std::string message_pattern(const std::string& line, std::size_t words_max) {
-  static const LogPattern precedes_name("^(key|user|table|topic|queue|account|item)$"),
-      network_error(
-          "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
-      root_cause("^.*(: |err(or)?\"?[:=] ?\")([A-Za-z][a-z]+ [A-Za-z]{2,}([^A-Za-z0-9].*)?)$");
-  // A wrapped error has its root cause in the last clause. Network errors vary with the timing.
-  const std::vector<std::string> parts = root_cause.groups(line);
-  const std::size_t split =
-      line.size() - (parts.empty() || network_error.match(parts[3]) ? 0 : parts[3].size());
-  std::vector<std::string> pattern;
-  for (const std::string& clause : {line.substr(0, split), line.substr(split)}) {
-    std::vector<std::string> words = constant_words(clause);
-    words.resize(std::min(words.size(), words_max));
-    const auto is_name = [&](const std::string& previous, const std::string& word) {
-      return precedes_name.match(previous) &&
-             LogPattern(previous + "[^A-Za-z0-9'\"]+" + word).match(clause);
-    };
-    for (std::size_t i = 0; i < words.size(); ++i) {
-      if (i == 0 || !is_name(words[i - 1], words[i]) || (i + 1 < words.size() && words[i] == "not"))
-        pattern.push_back(words[i]);
-    }
-  }
-  return joined(pattern, " ");
 }
 
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/supervisor/message_pattern.hpp"
 
 namespace ordeal::tools {
 
@@ -33,13 +34,6 @@ bool ends_with_uncaught_exception(std::string_view output,
 /// Returns true if `output` ends with the report of a sanitizer, or with an exception that no fault
 /// of the environment explains, such as TypeError or KeyError.
 bool ends_with_programming_error(std::string_view output);
-
-/// Returns the first constant words of `line`, and of its last clause.
-std::string message_pattern(const std::string& line, std::size_t words_max = 4);
-
-/// Returns message_pattern() for the last line of `output`, unless that is a routine log message.
-/// It distinguishes the fatal errors of one function, or of a script without a stack.
-std::string exit_message_pattern(std::string_view output);
 
 /// Returns the failure that fail_at_exit() reports.
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/backends/supervisor/message_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
