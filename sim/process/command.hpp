@@ -201,8 +201,8 @@ struct Frame {
 struct CrashedThread {
   std::string thread;        ///< Its id and its name, e.g. "5 (worker)".
   std::vector<Frame> stack;  ///< The innermost frames.
-  /// If not 0, the process has exited with an error in a handler of this signal, which is that of a
-  /// crash. `stack` then begins where the signal arrived.
+  /// If not 0, the process has failed within a handler of this signal, which is that of a crash.
+  /// `stack` then begins where the signal arrived.
   int handled_signal = 0;
 };
 

@@ -155,6 +155,19 @@ TEST_CASE("a check that needs no program may fail silently beside a FAIL line") 
   CHECK(check_in("f() { [ $b = 2 ] || fail total; }", "f || bad=1").empty());
 }
 
+TEST_CASE("the order of its files and their line endings do not change the checks of a script") {
+  const ScriptSource source(
+      {"sh", {"sh", "t.sh"}}, {"/t.sh", "/util.sh"}, [](const std::string& path) {
+        return path == "/util.sh" ? "total=9"
+                                  : "[ a = b ] || { echo 'FAIL: a'; n=1; red=1; }\n[ $total = 10 ] "
+                                    "|| red=1\n[ $red = 0 ]";
+      });
+  CHECK(source.silent_check(1, "FAIL: a\n") == "[ $total = 10 ]");
+  CHECK(python_source("if a:\r\n  print('FAIL: a')\r\n  status = 1\r\nif total != 9:\r\n  "
+                      "sys.exit(1)\r\nsys.exit(status)\r\n")
+            .silent_check(1, "FAIL: a\n") == "if total != 9");
+}
+
 TEST_CASE("the last message of an exit is not a FAIL line") {
   CHECK(is_check_cause("FAIL money lost"));
   CHECK_FALSE(is_check_cause("exit 1 (upload FAILED twice)"));

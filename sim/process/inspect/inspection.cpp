@@ -50,14 +50,13 @@ std::optional<CrashedThread> crash_of(Thread& thread, int signal) {
   if (signal == 0 && !((is_first || thread.handled_crash != 0) && exits_with_error(thread)))
     return std::nullopt;
   CrashedThread crash{thread_text(thread), process.code.stack_of(thread.tracee, kCrashFramesMax)};
-  if (signal != 0) return crash;
   if (thread.handled_crash != 0) {
     const auto frame =
         std::ranges::find(crash.stack, process.code.name_of(thread.crash_address), &Frame::site);
     if (frame != crash.stack.end())
       return CrashedThread{crash.thread, {frame, crash.stack.end()}, thread.handled_crash};
   }
-  return is_first ? std::optional(crash) : std::nullopt;
+  return is_first || signal != 0 ? std::optional(crash) : std::nullopt;
 }
 
 }  // namespace

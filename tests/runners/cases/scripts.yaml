@@ -2092,3 +2092,32 @@ target_after_failed_prerequisite:
   edit:
     Makefile: "test: money\nseed:\n\t@false && echo -5 >/tmp/balance\nmoney: seed\n\t@! grep -qs -e - /tmp/balance\n"
   expect: not fixed
+
+failed_program_with_output_before_known_line:
+  source: ours
+  command: sh test.sh
+  files:
+    data: |
+      Welcom
+    test.sh: |
+      st=0
+      diff data test.sh || st=1
+      grep -q Welcome data || { echo "FAIL: banner"; st=1; }
+      exit $st
+  known:
+  - cause: '*banner*'
+  expect: not pass
+
+message_before_record_in_any_variable:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      st=0
+      [ a = b ] || { echo "FAIL: banner"; st=1; }
+      [ 9 = 10 ] || { echo "wrong total"; st=1; }
+      echo "FAIL: banner again"
+      exit $st
+  known:
+  - cause: '*banner*'
+  expect: not pass

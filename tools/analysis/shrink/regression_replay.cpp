@@ -20,6 +20,9 @@ namespace {
 // others say how the system is exercised or checked.
 bool may_hide_bug(const std::string& path) {
   const std::string section = path.substr(0, path.find_first_of(".["));
+  for (const char* key : {".ready.", ".replicas.", ".restart."}) {
+    if ((path + '.').find(key) != path.npos && path.find("settings.") == path.npos) return true;
+  }
   return !contains(
              {"nodes", "settings", "project", "source_root", "compose", "known_failures", "seeds"},
              section) &&

@@ -60,6 +60,8 @@ std::vector<PythonLine> logical_lines(const std::string& text) {
       if (is_new_line) ++line.indentation;
     } else {
       line.text += c == '\n' ? ' ' : c;
+      if (line.text == "async ") line.text.clear();
+      is_new_line = false;
     }
   }
   std::erase_if(lines, [](const PythonLine& line) { return line.text.empty(); });
@@ -67,9 +69,10 @@ std::vector<PythonLine> logical_lines(const std::string& text) {
 }
 
 // Brackets have other meanings in a shell.
-std::string without_brackets(const std::string& expression) {
-  static const LogPattern brackets("[][(){},\n]");
-  return brackets.replace_all(expression, " ");
+std::string without_brackets(std::string expression) {
+  std::ranges::replace_if(
+      expression, [](char c) { return depth_change(c) != 0 || c == ',' || c == '\n'; }, ' ');
+  return expression;
 }
 
 // Returns the elements of the list `expression`, or nothing if it is something else.
@@ -205,7 +208,7 @@ class PythonSplitter {
       add(variable() + '=' + (parameter == "argv" ? "$@" : add_value(parts[4])));
     } else if (text == "break" || text == "continue") {
       add(text);
-    } else if (text.starts_with("raise") || text.starts_with("assert")) {
+    } else if (first_name(text) == "raise" || first_name(text) == "assert") {
       add("echo " + without_brackets(text));
     } else if (text.find_first_of("\"'") != 0) {
       add_value(text);
@@ -284,9 +287,9 @@ class PythonSplitter {
   const StatementSink& add_;
   std::set<std::string> functions_;
   std::set<std::string> parameters_ = {"argv"};  // Also loop variables, and copies of either.
-  std::vector<std::string> decorators_;          // Those of the next function.
+  std::vector<std::string> decorators_;          // The decorators of the next function.
   std::string source_;                           // The current line.
-  std::string class_;                            // The latest one.
+  std::string class_;                            // The name of the latest class.
   std::vector<Block> blocks_;
 };
 

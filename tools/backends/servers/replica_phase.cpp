@@ -9,6 +9,7 @@
 
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
+#include "tools/backends/servers/state_difference.hpp"
 #include "tools/core/run/evidence.hpp"
 
 namespace ordeal::tools {
@@ -57,14 +58,12 @@ class ReplicaPhase final : public DeploymentPhase {
       if (group.has_evidence || !reading.is_success() || reading.text.empty() ||
           reading.has_state())
         continue;
+      const std::string& text =
+          is_error_message(reading.piped_text) ? reading.piped_text : reading.text;
       warnings.push_back(
-          {kWeakComparisonCode,
-           "replicas.state of " + group.states.group().name +
-               (reading.lacks_program()
-                    ? " runs a program that is missing"
-                    : " prints no state, but: " +
-                          reading.text.substr(
-                              0, std::min<std::size_t>(reading.text.find('\n'), 100)))});
+          {kWeakComparisonCode, "replicas.state of " + group.states.group().name +
+                                    " prints an error or the hash of no data: " +
+                                    text.substr(0, std::min<std::size_t>(text.find('\n'), 100))});
     }
   }
 

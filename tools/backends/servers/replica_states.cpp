@@ -13,13 +13,13 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
   sim::process::Command reader = control.command(node, arguments);
   reader.on_output = [&control, &node, reading, to_log = reader.on_output](int stream,
                                                                            std::string_view bytes) {
-    reading->has_not_found_message |= stream != 1 && bytes.find("not found") != bytes.npos;
     if (stream != 1) return to_log(stream, bytes);
     if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
     control.fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
   };
-  reader.on_child_exit = [reading](const sim::process::ChildExit& child) {
-    reading->has_failed_to_execute |= child.status.code == 127;
+  reader.on_redirected_output = [reading](std::string_view bytes, int) {
+    if (reading->piped_text.size() <= kErrorMessageBytesMax)
+      reading->piped_text += bytes.substr(0, kErrorMessageBytesMax + 1);
   };
   reading->status = control.run(node, std::move(reader), timeout);
   reading->is_over = true;
@@ -33,16 +33,11 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
 }  // namespace
 
 bool StateReading::has_state() const {
-  constexpr std::size_t kMessageBytesMax = 1000;
-  static const LogPattern error(
-      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|[Ee]rror)(: | [0-9])|\\{ *\"error\" "
-      "*: *\"[^\"])");
-  const bool is_error =
-      text.size() < kMessageBytesMax &&
-      (error.match(text) ||
-       ((text.find('\n') >= text.size() - 1 || text.starts_with('<')) && is_unknown_request(text)));
-  return is_success() && !lacks_program() && !is_error &&
-         text.find_first_not_of(" \t\r\n") != text.npos;
+  // Matches no text, or what md5sum, sha1sum, sha256sum or cksum prints for none.
+  static const LogPattern empty(
+      "^((d41d8cd98f00|da39a3ee5e6b|e3b0c44298fc)[0-9a-f]* *-?|4294967295 0)?[[:space:]]*$");
+  return is_success() && !empty.match(text) && !is_error_message(text) &&
+         !is_error_message(piped_text);
 }
 
 // The recovery check fails the run if it has nothing to compare, so it need not require evidence.

@@ -17,15 +17,13 @@ std::size_t agreement_property(const PhaseContext& context);
 /// The output of the state command on one node.
 struct StateReading {
   bool is_success() const { return status && status->is_success(); }
-  /// Returns false if `text` is empty or only an error message, with which many clients exit with
-  /// 0, or if a program of the command's script is missing.
+  /// Returns false if the output is empty or only an error message, with which many clients exit
+  /// with 0. That also holds if a pipeline has hashed it.
   bool has_state() const;
-  bool lacks_program() const { return has_failed_to_execute && has_not_found_message; }
 
   std::string text;
+  std::string piped_text;  ///< The beginning of what its processes have written to pipes and files.
   std::optional<sim::process::ExitStatus> status;  ///< Unset while it runs, or after a timeout.
-  bool has_failed_to_execute = false;              ///< A child has exited with 127.
-  bool has_not_found_message = false;              ///< On standard error.
   bool is_over = false;                            ///< Never set if the node crashes meanwhile.
 };
 

@@ -35,7 +35,7 @@ class RetriedSteps {
   /// Returns true if each step has been repeated with its own arguments until it has succeeded.
   bool have_succeeded() const;
   /// Returns the causes of the `FAIL:` lines, even redirected ones, of the failed steps whose
-  /// status is lost: their script never reads the status, or repeats the step in any case.
+  /// status is lost: their script never reads the status, or repeats the step unconditionally.
   /// REQUIRES: the command has succeeded.
   std::set<std::string> lost_checks() const;
   /// Returns the output and the reports of the command, without those of the retried steps.

@@ -78,12 +78,18 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
   if (!runs_scripts(interpreter.name)) return;
   const bool is_python = interpreter.name.starts_with("python");
   std::string text = joined(interpreter.arguments, "\n");
-  for (const std::string& path : paths_read) {
+  // The last statement of the main script decides the exit status, so that file comes last.
+  std::vector<std::string> paths(paths_read.begin(), paths_read.end());
+  std::ranges::stable_partition(paths, [&](const std::string& path) {
+    return !has_word(text, path.substr(path.rfind('/') + 1));
+  });
+  for (const std::string& path : paths) {
     if (path.find("/lib/python") != path.npos) continue;
     const std::string contents = read_file(path).value_or("");
     const bool is_data = is_python && !path.ends_with(".py") && !contents.starts_with("#!");
     if (!is_data && contents.find('\0') == contents.npos) text += '\n' + contents;
   }
+  std::erase(text, '\r');
   (is_python ? split_python_text : split_shell_text)(
       text, std::bind_front(&ScriptSource::add_statement, this));
   find_branches();
@@ -96,6 +102,7 @@ bool ScriptSource::Statement::is_message() const {
 
 void ScriptSource::add_statement(std::string text, std::string connector,
                                  const std::string& source) {
+  constexpr int kDepthMax = 20;  // This bounds the recursion for a file that is no script.
   const ShellPatterns& patterns = shell_patterns();
   if (const std::vector<std::string> head = patterns.function.groups(text); !head.empty()) {
     function_ = head[2] + head[4];
@@ -124,7 +131,8 @@ void ScriptSource::add_statement(std::string text, std::string connector,
     text = patterns.case_label.replace_all(text, "");
     is_at_else_ = true;
   }
-  if (const std::size_t in = text.find(" in "); text.starts_with("case ") && in != text.npos) {
+  if (const std::size_t in = text.find(" in ");
+      text.starts_with("case ") && in != text.npos && depth_ < kDepthMax) {
     add_statement(text.substr(0, in + 3), "", source);
     return add_statement(text.substr(in + 4), std::move(connector), source);
   }
@@ -133,7 +141,7 @@ void ScriptSource::add_statement(std::string text, std::string connector,
   if (keyword.empty() && !statements_.empty() && !statements_.back().connector.empty() &&
       statements_.back().keyword != "!")
     keyword = statements_.back().keyword;
-  depth_ -= int{patterns.end_of_block.match(text).has_value()};
+  depth_ -= int{depth_ > 0 && patterns.end_of_block.match(text)};
   if (text[0] == '}' && depth_ == function_depth_) function_.clear();
   statements_.push_back({text, keyword, std::move(connector), function_, depth_,
                          std::exchange(is_at_else_, false), is_negated,

@@ -55,7 +55,7 @@ class ScriptSource {
     std::string source = {};  // The text as the user wrote it, which differs for Python.
     // The last statement of the condition that decides whether this one runs.
     std::optional<std::size_t> condition = {};
-    bool is_in_report = false;  // Its branch prints a `FAIL:` line in any case.
+    bool is_in_report = false;  // Its branch prints a `FAIL:` line unconditionally.
     bool is_silent = false;     // Under its condition, the script only sets variables or ends.
 
     bool is_message() const;

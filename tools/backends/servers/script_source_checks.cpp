@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <span>
 #include <utility>
 
 #include "tools/backends/servers/script_failures.hpp"
@@ -69,7 +70,7 @@ bool has_any_word(const std::string& text, const Words& words) {
 
 // Sets the members of Statement that depend on other statements, and `reporters_`.
 void ScriptSource::find_branches() {
-  Words helpers;  // The functions that print a `FAIL:` line in any case.
+  Words helpers;  // The functions that print a `FAIL:` line unconditionally.
   for (std::size_t begin = 0, end = 0; begin < statements_.size(); begin = end) {
     const Statement& first = statements_[begin];
     bool reports = false, is_silent = true;
@@ -332,12 +333,14 @@ std::optional<std::string> ScriptSource::silent_check(int code, const std::strin
 bool ScriptSource::has_unmarked_failure(const std::string& output) const {
   static const LogPattern message("^(echo|printf)( +-[en]+| +>&2)* +[\"']([^\"'$%\\\\]{4,})"),
       marked("[Ff]ail|FAIL");
+  const Words variables = status_variables();
   for (std::size_t i = 1; i < statements_.size(); ++i) {
     const Statement &previous = statements_[i - 1], &record = statements_[i];
     const std::vector<std::string> parts = message.groups(previous.text);
     if (!parts.empty() && !marked.match(previous.text) && record.depth > 0 &&
         previous.depth == record.depth && !record.begins_branch &&
-        check_patterns().recorded_failure.match(record.text) &&
+        (check_patterns().recorded_failure.match(record.text) ||
+         variables.contains(updated_variable(record.text))) &&
         ('\n' + output).find('\n' + parts[3]) != std::string::npos && !record.is_in_report)
       return true;
   }

@@ -144,7 +144,7 @@ std::optional<std::size_t> ScriptSource::repetition_of(std::size_t call,
   return std::nullopt;
 }
 
-// The status must be able to keep the script from getting to the repetition.
+// Returns true if the status of `call` can keep the script from repeating its step.
 bool ScriptSource::decides_repetition(std::size_t call, const std::set<std::size_t>& calls) const {
   const RetryPatterns& patterns = retry_patterns();
   const Statement& own = statements_[call];
@@ -203,7 +203,8 @@ bool ScriptSource::overwrites_status(std::size_t call, const std::set<std::size_
                               [&](const Statement& each) { return has_word(each.text, saved[2]); });
 }
 
-// The last statement of a function, a block or a script gives it its status.
+// The status of a last statement is not discarded: it becomes that of the function, block or
+// script.
 bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   const RetryPatterns& patterns = retry_patterns();
   const std::set<std::size_t> calls = named_calls_of(without_shell(step));

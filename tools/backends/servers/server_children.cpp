@@ -140,12 +140,14 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
   const FailurePattern& guarded = state_->failures().guarded;
-  // A worker may have its own exit code for any error.
   if (child.status.code != 0 && is_guarded_exit(guarded, group_, "exit") &&
       !is_shell_utility(child.program.name)) {
     const ExitCause printed = supervisor_.printed_cause(child);
+    // A worker may wrap the error in another one, and have its own exit code for that.
+    const bool has_traceback = !printed.site.empty() && !is_shell_utility(child.parent_name);
     const std::string status = printed.site.empty() ? exit_cause(child.status, "").cause : "exit *";
-    if (!printed.suffix.empty() && is_guarded_exit(guarded, group_, status, printed.suffix))
+    if (has_traceback ||
+        (!printed.suffix.empty() && is_guarded_exit(guarded, group_, status, printed.suffix)))
       supervisor_.note_guarded_child_exit(child.status);
   }
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);

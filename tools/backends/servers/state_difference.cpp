@@ -127,10 +127,19 @@ std::vector<std::string> state_difference(const std::string& before, const std::
   return difference;
 }
 
+bool is_error_message(const std::string& text) {
+  static const LogPattern error(
+      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|Error|[Uu]sage): "
+      "|Unauthorized|Forbidden|\\{ *\"error\" *: *\"[^\"])");
+  const bool is_one_message = text.find('\n') >= text.size() - 1 || text.starts_with('<');
+  return text.size() <= kErrorMessageBytesMax &&
+         (error.match(text) || (is_one_message && is_unknown_request(text)));
+}
+
 bool is_unknown_request(const std::string& response) {
   static const LogPattern refusal(
       "([Uu]n(known|recognized|supported)|[Nn]o such|[Ii]nvalid|[Bb]ad) "
-      "(sub)?(command|method|operation)|"
+      "(sub)?(command|method|operation|route)|"
       "404 (Not Found|page not found)|Error code: 404|Method Not Allowed|Cannot (GET|POST) "
       "/|\"detail\": ?\"Not Found\"");
   return refusal.match(response).has_value();

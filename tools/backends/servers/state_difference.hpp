@@ -17,6 +17,9 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 /// that differs: "different text in role".
 std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin);
 
+inline constexpr std::size_t kErrorMessageBytesMax = 1000;
+/// Returns true if `text` is only an error message of a server or its client.
+bool is_error_message(const std::string& text);
 /// Returns true if `response` says that the server has no such command or path.
 bool is_unknown_request(const std::string& response);
 

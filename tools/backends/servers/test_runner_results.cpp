@@ -201,7 +201,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              !output.script_causes.empty()) {
     const std::optional<std::string>& check = execution.steps->silent_check();
-    withhold((check ? " has a check that prints nothing if it fails (" + *check + "),"
+    withhold((check ? " has a check without a `FAIL:` line (" + *check + "),"
                     : " has a step that fails") +
              " beside its known failure; end each failed check with a `FAIL:` line");
   }

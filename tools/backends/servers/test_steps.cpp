@@ -180,20 +180,19 @@ std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& p
   has_make_stopped_ |=
       tools::has_make_stopped(child.program, process.output + process.redirected_output);
   if (const std::optional<int> code = mask_script(child, process)) return code;
-  return mask_runner(child, process);
+  const std::optional<int> code = mask_runner(child, process);
+  if (code) processes_[child.parent].silent_failures.erase(step_name(child.program));
+  return code;
 }
 
 std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process& process) {
   std::vector<std::string> lines = split_at(process.output, '\n');
   std::erase(lines, "");
-  if (lines.empty()) {
+  if (std::ranges::none_of(lines, is_failed_check)) {
     processes_[child.parent].silent_failures[step_name(child.program)] = {child.program,
                                                                           failed_check_count_};
-    return std::nullopt;
-  }
-  if (failed_check_count_ == 0) return std::nullopt;
-  if (std::ranges::none_of(lines, is_failed_check)) {
-    has_failed_after_check_ |= !process.has_children && child.id == last_writer_;
+    has_failed_after_check_ |= failed_check_count_ > 0 && !lines.empty() && !process.has_children &&
+                               child.id == last_writer_;
     return std::nullopt;
   }
   note_unmarked_failure(process, child.status);

@@ -122,7 +122,7 @@ class TestSteps {
     std::string piped_input;
     std::set<std::string> reports;
     std::set<std::string> paths_read;
-    // The children that have failed without output, by step_name().
+    // The children that have failed without a `FAIL:` line, by step_name().
     std::map<std::string, SilentFailure> silent_failures;
     RunnerState run;                         // Set at its exit.
     std::optional<std::string> epilogue;     // The output since its last run, if that is masked.

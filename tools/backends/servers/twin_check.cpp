@@ -175,10 +175,14 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
       FailurePattern{.subject = state_.failures().guarded.subject}.matches(
           {.subject = shape_of_command(pending_->command)}))
     guarded_compared_at_ = pending_->time;
-  has_failure_of_both_ |= have_failed && !is_fault_active();
+  common_failures_ += have_failed && !is_fault_active();
   if (outcomes[0].type == OutcomeType::ok && outcomes[1].type == OutcomeType::ok) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
-    has_response_with_data_ |= has_data(original);
+    // A command without arguments, such as PING, shows a state only if its response changes.
+    const bool is_constant =
+        pending_->command.find(' ') == std::string::npos &&
+        first_responses_.try_emplace(pending_->command, original).first->second == original;
+    has_response_with_data_ |= has_data(original) && !is_constant;
     last_success_ = {pending_->time, "", original};
     skipped_faults_ =
         std::max(skipped_faults_, fault_count() - std::exchange(faults_at_success_, fault_count()));
@@ -226,7 +230,7 @@ std::optional<std::string> TwinCheck::missing_evidence() const {
   if (successes_ == 0) return "no command succeeded on both the original and the twin";
   if (first_fault() > last_success_.time) return "no response was compared after the first fault";
   constexpr std::size_t kUniformMin = 10;
-  if (successes_ < kUniformMin || has_difference_ || has_failure_of_both_ ||
+  if (successes_ < kUniformMin || has_difference_ || 10 * common_failures_ >= successes_ ||
       (have_responses_varied_ && has_response_with_data_))
     return std::nullopt;
   return "every compared response was `" + excerpt_around(last_success_.response) +

@@ -100,7 +100,10 @@ class TwinCheck {
   std::optional<sim::Time> guarded_compared_at_;  // The last time; see is_guarded().
   bool have_responses_varied_ = false;
   bool has_response_with_data_ = false;
-  bool has_failure_of_both_ = false;  // Without a fault, so that it depends on the state.
+  std::map<std::string, std::string> first_responses_;  // To the commands without arguments.
+  // The number of commands that failed on both systems without a fault. Many show a state, as for a
+  // lock.
+  std::size_t common_failures_ = 0;
   std::optional<std::string> end_reason_;
   bool has_known_end_ = false;            // A known crash has ended the comparison.
   std::optional<std::string> one_sided_;  // The text of the warning kNoResponseCode.

@@ -125,7 +125,7 @@ std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
   return !caller || caller->location == inner->location ? inner : with_caller(*inner, *caller);
 }
 
-// A stack may overflow in any function of a recursion. Returns the first of these by name.
+// A stack may overflow in any function of a recursion. Returns the function whose name sorts first.
 std::optional<SourceFrame> frame_of_recursion(std::vector<SourceFrame> frames) {
   std::map<std::string, std::size_t> counts;
   std::size_t most = 0;
@@ -137,7 +137,8 @@ std::optional<SourceFrame> frame_of_recursion(std::vector<SourceFrame> frames) {
   return own_frame(frames);
 }
 
-// A second panic of Go may be a bug of its own, or only end the program after any first one.
+// Returns the frame that names the error of `traceback`. After two panics of Go it names both,
+// because the second may be either another bug or a handler of all panics.
 std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
   if (traceback.exception == "RecursionError" || traceback.exception == "StackOverflowError" ||
       traceback.heading.ends_with("Maximum call stack size exceeded"))
@@ -174,8 +175,10 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
 }
 
 // Returns e.g. " from KeyError in push" if Python's last exception was raised because of another
-// one, perhaps in a child process, or if an error of Node.js has a `cause`.
-std::string chained_exception(std::string_view output, const std::string& exception) {
+// one, perhaps in a child process, or if an error of Node.js has a `cause`. Follows up to `depth`
+// further causes to the root.
+std::string chained_exception(std::string_view output, const std::string& exception,
+                              int depth = 8) {
   constexpr std::string_view kCause = " [cause]: ";
   const std::size_t cause = output.rfind(kCause);
   const std::size_t end_of_object = std::min(output.find("\n}\n", cause), output.size());
@@ -189,6 +192,9 @@ std::string chained_exception(std::string_view output, const std::string& except
       return "";
   }
   const Traceback wrapped = final_traceback(output);
+  if (std::string root = depth > 0 ? chained_exception(output, wrapped.exception, depth - 1) : "";
+      !root.empty())
+    return root;
   const std::optional<SourceFrame> frame = own_frame(wrapped.frames);
   return frame ? " from " + wrapped.exception + " in " + frame->function : "";
 }
@@ -266,25 +272,34 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
           suffix};
 }
 
-bool ends_with_programming_error(std::string_view output) {
-  static const LogPattern sanitizer("(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]"),
-      network_error(": (fetch failed|terminated)$"),
+bool ends_with_programming_error(int code, std::string_view output) {
+  static const LogPattern sanitizer(
+      "(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]|[0-9]: runtime error: [^\n]*\n$"),
+      go_or_ruby(
+          "(^|\n)((panic|fatal error): (runtime error|assignment to entry|interface "
+          "conversion|close of|send on closed|concurrent map)|"
+          "[^ \n]+:in [^\n]*\\((NoMethod|Name|Type|Key|ZeroDivision)Error\\)\n)"),
       error(
-          "^(Assertion|Attribute|Index|Key|Name|NoMethod|Range|Recursion|Reference|StackOverflow|"
-          "Type|"
+          "^(Assertion|Attribute|Index|Key|Name|Range|Recursion|Reference|StackOverflow|Type|"
           "UnboundLocal|ZeroDivision)Error$|^(Arithmetic|ClassCast|ConcurrentModification|"
-          "[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$|^runtime ");
+          "[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$"),
+      network_error(": (fetch failed|terminated)$");  // Node.js reports these as TypeError.
   const std::string text = without_ignored_exceptions(output);
+  if (sanitizer.match(text)) return true;
   const Traceback traceback = final_traceback(text);
-  // Node.js prints its version after an uncaught error. Its `fetch` throws TypeError for the
-  // network.
-  const bool is_uncaught =
-      last_line(text).starts_with("Node.js v")
-          ? !network_error.match(traceback.heading) && text.find("[cause]: ") == text.npos
-          : !traceback.is_of_thread &&
-                (!traceback.has_later_output || traceback.exception.starts_with("runtime "));
-  return sanitizer.match(text) ||
-         (is_uncaught && error.match(traceback.exception) && own_frame(traceback.frames));
+  if (!own_frame(traceback.frames)) return false;
+  if (go_or_ruby.match(text)) return true;
+  // The traceback of a caught exception of Python begins where the program has caught it.
+  const SourceFrame& outermost = traceback.frames.back();
+  const bool is_uncaught_in_python = traceback.heading.empty() && !traceback.is_of_thread &&
+                                     !traceback.has_later_output && (code == 1 || code == 255) &&
+                                     (outermost.function == "<module>" || !own_frame({outermost}));
+  const bool is_uncaught_in_node = last_line(text).starts_with("Node.js v") &&
+                                   !network_error.match(traceback.heading) &&
+                                   text.find("[cause]: ") == text.npos;
+  return error.match(traceback.exception) &&
+         (is_uncaught_in_python || is_uncaught_in_node ||
+          traceback.heading.starts_with("Exception in thread \"main\""));
 }
 
 bool ends_with_uncaught_exception(std::string_view output,

@@ -31,9 +31,9 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 bool ends_with_uncaught_exception(std::string_view output,
                                   const std::vector<sim::process::Frame>& stack);
 
-/// Returns true if `output` ends with the report of a sanitizer, or with an exception that no fault
-/// of the environment explains, such as TypeError or KeyError.
-bool ends_with_programming_error(std::string_view output);
+/// Returns true if the `output` of a process that has exited with `code` ends with the report of a
+/// sanitizer, or with an uncaught exception that no fault explains, such as TypeError or KeyError.
+bool ends_with_programming_error(int code, std::string_view output);
 
 /// Returns the failure that fail_at_exit() reports.
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -162,9 +162,9 @@ std::vector<protocols::Warning> SupervisionCheck::warnings() const {
   std::vector<protocols::Warning> warnings = warnings_;
   for (const auto& [id, node] : supervision_.nodes) {
     if (node.has_guarded_child_exit)
-      warnings.push_back({kUnconfirmedFailureCode,
-                          "the server of " + world_.node(id).name() +
-                              " still exits in the same way, but now in a child process"});
+      warnings.push_back(
+          {kUnconfirmedFailureCode, "a child process of " + world_.node(id).name() +
+                                        " exits with an error, which may be the guarded one"});
   }
   if (supervision_.disk_error_exits > 0) {
     warnings.push_back(

@@ -189,7 +189,7 @@ void Supervisor::on_main_exit(ExitStatus status) {
 // Returns the status that a process would have had without its handler of crashes.
 ExitStatus Supervisor::without_handler(ExitStatus status) {
   if (auto latest = host_->take_crash()) crash_ = std::move(latest);
-  const int signal = crash_ && status.code != 0 ? crash_->handled_signal : 0;
+  const int signal = crash_ && !status.is_success() ? crash_->handled_signal : 0;
   const bool is_orderly = signal == 0 || (signal == SIGABRT && is_excused_by_disk(status, false));
   return is_orderly ? status : ExitStatus{0, signal};
 }
@@ -201,7 +201,8 @@ void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   const std::string_view text = output ? output.mapped().recent_text(node_.kernel().now()) : "";
   const bool has_bug = child.status.code != 0 && !options_.restart && !state_.unready_since &&
                        !state_.is_shutting_down && !is_shell_utility(child.parent_name) &&
-                       ends_with_programming_error(text);
+                       !child.was_terminated &&
+                       ends_with_programming_error(child.status.code, text);
   if (!child.status.is_crash() && !has_bug) return crash_.reset();
   const std::string event = std::string("has a child process that ") +
                             (has_bug ? "ended with " : "died of ") + child.status.text();

@@ -1,5 +1,6 @@
 #include "tools/backends/supervisor/traceback.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -45,14 +46,16 @@ std::string without_ignored_exceptions(std::string_view output) {
 std::string with_logged_traceback(std::string_view output) {
   const std::string_view lines = output.substr(0, output.find_last_not_of("\r\n") + 1);
   const std::string_view last = lines.substr(lines.rfind('\n') + 1);
-  const std::size_t frame = std::min(last.find("\\n  File \\\""), last.find("\\n    at "));
+  const std::size_t frame =
+      std::min({last.find("\\n  File \\\""), last.find("\\n    at "), last.find("\\n\\tat ")});
   if (frame == last.npos || !last.ends_with('}')) return std::string(output);
   std::string field;  // The string that is being read, without its escapes.
   for (std::size_t i = 0; i < last.size() && (i < frame || last[i] != '"'); ++i) {
     if (last[i] == '"') {
       field.clear();
     } else if (last[i] == '\\') {
-      field += last[++i] == 'n' ? '\n' : last[i];
+      const char escaped = last[++i];
+      field += escaped == 'n' ? '\n' : escaped == 't' ? '\t' : escaped;
     } else {
       field += last[i];
     }
@@ -100,8 +103,8 @@ Traceback final_traceback(std::string_view output) {
     } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.
       add({"", "node:"}, true);
       traceback.exception = message_pattern(previous);
-    } else if (line.starts_with("Emitted 'error' event")) {
-      continue;  // More frames of the same error follow.
+    } else if (line.starts_with("Emitted 'error' event") || line.starts_with("----------")) {
+      continue;  // More frames of the same error follow, or Python's socketserver ends its report.
     } else if (line.find_first_not_of(" \t") == 0) {
       is_of_thread |= line.starts_with("Exception in thread ") && line.ends_with(':');
       if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];

@@ -1,6 +1,7 @@
 #include "tools/core/scenario/find_scenario.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <system_error>
 
@@ -49,9 +50,11 @@ bool is_scenario_folder(const std::string& name, const std::vector<std::string>&
 
 bool is_scenario_file(const fs::path& file) {
   std::error_code ignored;
-  return (file.extension() == kEnding || file.extension() == kOtherEnding) &&
-         fs::is_regular_file(file, ignored) &&
-         ('\n' + read_file_or_empty(file)).find("\nsim:") != std::string::npos;
+  const bool is_yaml = file.extension() == kEnding || file.extension() == kOtherEnding;
+  if (!is_yaml || !fs::is_regular_file(file, ignored)) return false;
+  const std::string text = '\n' + read_file_or_empty(file);
+  return std::ranges::any_of(std::array{"\nsim:", "{sim:", "{ sim:", ", sim:", "\"sim\":"},
+                             [&](const char* key) { return text.find(key) != text.npos; });
 }
 
 std::vector<fs::path> list_scenario_files(const fs::path& folder) {
@@ -65,8 +68,8 @@ std::vector<fs::path> list_scenario_files(const fs::path& folder) {
       const fs::path& path = each->path();
       if (!each->is_directory(ignored)) {
         // A link may lead to an application, which has other YAML files.
-        if (path.extension() == kEnding && next == 0 ? path.filename() != kKnownFailuresFile
-                                                     : is_scenario_file(path))
+        const bool is_own_yaml = next == 0 && path.extension() == kEnding;
+        if (is_own_yaml ? path.filename() != kKnownFailuresFile : is_scenario_file(path))
           files.push_back(path);
       } else if (!each->is_symlink(ignored)) {
         if (!seen.insert(fs::canonical(path, ignored)).second) each.disable_recursion_pending();

@@ -23,7 +23,7 @@ std::string suggest_scenario(const std::string& name, const std::vector<std::str
 /// `folders`.
 bool is_scenario_folder(const std::string& name, const std::vector<std::string>& folders);
 
-/// Returns true if `file` ends with .yaml or .yml, and has the key `sim` in the first column.
+/// Returns true if `file` ends with .yaml or .yml, and has the key `sim`.
 bool is_scenario_file(const std::filesystem::path& file);
 
 /// Returns the scenarios under `folder`, sorted: each .yaml file, and each is_scenario_file().
