@@ -16,6 +16,11 @@ expect() {
 expect "$total" ' FAILS' -q "$kept"
 # Without its variant, quorums_intersect rarely meets its conditions.
 expect 1 "$((total - 1)) passed, 0 failed, 1 not reproduced" -q "$kept" --set nodes.variant=none
-expect 2 ' FIXED' "$kept"/{abd_stale_read_2,two_phase_commit_agreement_7}.yaml --set nodes.variant=none \
-  --set time.recover=0s
+# An option would make a fix doubtful, so copies of the files lose their time for recovery.
+copies=$(mktemp -d)
+trap 'rm -r "$copies"' EXIT
+for name in abd_stale_read_2 two_phase_commit_agreement_7; do
+  sed 's/recover: 2s/recover: 0s/' "$kept/$name.yaml" >"$copies/$name.yaml"
+done
+expect 2 ' FIXED' "$copies" --set nodes.variant=none
 expect 1 ' STALE' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none --set network.latency=1h --set guards.budget=5

@@ -17,7 +17,7 @@ namespace ordeal::tools {
 namespace {
 
 // Returns false for the keys that choose the programs or their settings, where a fix may be. The
-// others say how the system is exercised or checked.
+// others, including `ready`, `replicas` and `restart`, say how the system is exercised or checked.
 bool may_hide_bug(const std::string& path) {
   const std::string section = path.substr(0, path.find_first_of(".["));
   for (const char* key : {".ready.", ".replicas.", ".restart."}) {

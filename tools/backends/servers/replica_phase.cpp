@@ -9,7 +9,6 @@
 
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
-#include "tools/backends/servers/state_difference.hpp"
 #include "tools/core/run/evidence.hpp"
 
 namespace ordeal::tools {
@@ -54,16 +53,10 @@ class ReplicaPhase final : public DeploymentPhase {
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
     for (const Group& group : groups_) {
-      const StateReading& reading = group.states.readings().front();
-      if (group.has_evidence || !reading.is_success() || reading.text.empty() ||
-          reading.has_state())
-        continue;
-      const std::string& text =
-          is_error_message(reading.piped_text) ? reading.piped_text : reading.text;
-      warnings.push_back(
-          {kWeakComparisonCode, "replicas.state of " + group.states.group().name +
-                                    " prints an error or the hash of no data: " +
-                                    text.substr(0, std::min<std::size_t>(text.find('\n'), 100))});
+      const std::optional<std::string> defect = group.states.readings().front().defect();
+      if (defect && !group.has_evidence)
+        warnings.push_back({kWeakComparisonCode,
+                            "replicas.state of " + group.states.group().name + ' ' + *defect});
     }
   }
 

@@ -6,6 +6,10 @@
 namespace ordeal::tools {
 namespace {
 
+bool names_missing_file(std::string_view message) {
+  return message.find("not found") != message.npos || message.find("No such file") != message.npos;
+}
+
 void read_replica_state(DeploymentControl& control, sim::Node& node, const Arguments& arguments,
                         sim::Duration timeout, const char* check,
                         const std::shared_ptr<StateReading>& reading) {
@@ -13,6 +17,7 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
   sim::process::Command reader = control.command(node, arguments);
   reader.on_output = [&control, &node, reading, to_log = reader.on_output](int stream,
                                                                            std::string_view bytes) {
+    reading->has_missing_file |= stream != 1 && names_missing_file(bytes);
     if (stream != 1) return to_log(stream, bytes);
     if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
     control.fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
@@ -20,6 +25,9 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
   reader.on_redirected_output = [reading](std::string_view bytes, int) {
     if (reading->piped_text.size() <= kErrorMessageBytesMax)
       reading->piped_text += bytes.substr(0, kErrorMessageBytesMax + 1);
+  };
+  reader.on_child_exit = [reading](const sim::process::ChildExit& child) {
+    reading->has_failed_to_execute |= child.status.code == 127;
   };
   reading->status = control.run(node, std::move(reader), timeout);
   reading->is_over = true;
@@ -32,12 +40,17 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
 
 }  // namespace
 
-bool StateReading::has_state() const {
-  // Matches no text, or what md5sum, sha1sum, sha256sum or cksum prints for none.
-  static const LogPattern empty(
-      "^((d41d8cd98f00|da39a3ee5e6b|e3b0c44298fc)[0-9a-f]* *-?|4294967295 0)?[[:space:]]*$");
-  return is_success() && !empty.match(text) && !is_error_message(text) &&
-         !is_error_message(piped_text);
+std::optional<std::string> StateReading::defect() const {
+  static const LogPattern hash("^([A-Z0-9]*\\(stdin\\)= )?([0-9a-f]{8,} *-?|[0-9]+ [0-9]+)\n?$"),
+      // These begin MD5, SHA-1, SHA-256, SHA-512 and the CRC of empty input.
+      hash_of_nothing("(^| )(d41d8cd9|da39a3ee|e3b0c442|cf83e135|4294967295 0)");
+  if (has_failed_to_execute && (has_missing_file || names_missing_file(piped_text)))
+    return "runs a program that is missing";
+  const bool is_hash = hash.match(text).has_value();
+  if (is_hash && hash_of_nothing.match(text)) return "prints the hash of no data";
+  const std::string& message = is_hash ? piped_text : text;
+  if (!is_error_message(message)) return std::nullopt;
+  return "prints an error: " + message.substr(0, std::min<std::size_t>(message.find('\n'), 100));
 }
 
 // The recovery check fails the run if it has nothing to compare, so it need not require evidence.

@@ -17,12 +17,17 @@ std::size_t agreement_property(const PhaseContext& context);
 /// The output of the state command on one node.
 struct StateReading {
   bool is_success() const { return status && status->is_success(); }
-  /// Returns false if the output is empty or only an error message, with which many clients exit
-  /// with 0. That also holds if a pipeline has hashed it.
-  bool has_state() const;
+  bool has_state() const {
+    return is_success() && text.find_first_not_of(" \t\r\n") != text.npos && !defect();
+  }
+  /// Returns why the output is not a state, such as "prints an error: ERR unknown command". Many
+  /// clients exit with 0 after an error, and so does a pipeline.
+  std::optional<std::string> defect() const;
 
   std::string text;
-  std::string piped_text;  ///< The beginning of what its processes have written to pipes and files.
+  std::string piped_text;  ///< The first output that the command has written to pipes and files.
+  bool has_failed_to_execute = false;              ///< A child process has exited with 127.
+  bool has_missing_file = false;                   ///< According to standard error.
   std::optional<sim::process::ExitStatus> status;  ///< Unset while it runs, or after a timeout.
   bool is_over = false;                            ///< Never set if the node crashes meanwhile.
 };

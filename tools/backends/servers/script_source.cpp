@@ -80,7 +80,7 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
   std::string text = joined(interpreter.arguments, "\n");
   // The last statement of the main script decides the exit status, so that file comes last.
   std::vector<std::string> paths(paths_read.begin(), paths_read.end());
-  std::ranges::stable_partition(paths, [&](const std::string& path) {
+  std::stable_partition(paths.begin(), paths.end(), [&](const std::string& path) {
     return !has_word(text, path.substr(path.rfind('/') + 1));
   });
   for (const std::string& path : paths) {
@@ -102,7 +102,7 @@ bool ScriptSource::Statement::is_message() const {
 
 void ScriptSource::add_statement(std::string text, std::string connector,
                                  const std::string& source) {
-  constexpr int kDepthMax = 20;  // This bounds the recursion for a file that is no script.
+  constexpr int kDepthMax = 20;  // This bounds the recursion for a file that is not a script.
   const ShellPatterns& patterns = shell_patterns();
   if (const std::vector<std::string> head = patterns.function.groups(text); !head.empty()) {
     function_ = head[2] + head[4];

@@ -129,8 +129,9 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 
 bool is_error_message(const std::string& text) {
   static const LogPattern error(
-      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|Error|[Uu]sage): "
-      "|Unauthorized|Forbidden|\\{ *\"error\" *: *\"[^\"])");
+      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|[Ee]rror|[Uu]sage): |ERROR [0-9]{4} "
+      "|"
+      "(Unauthorized|Forbidden)[[:space:]]*$|\\{ *\"error\" *: *\"[^\"])");
   const bool is_one_message = text.find('\n') >= text.size() - 1 || text.starts_with('<');
   return text.size() <= kErrorMessageBytesMax &&
          (error.match(text) || (is_one_message && is_unknown_request(text)));

@@ -180,7 +180,7 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
     // A command without arguments, such as PING, shows a state only if its response changes.
     const bool is_constant =
-        pending_->command.find(' ') == std::string::npos &&
+        std::ranges::all_of(pending_->command, is_letter) &&
         first_responses_.try_emplace(pending_->command, original).first->second == original;
     has_response_with_data_ |= has_data(original) && !is_constant;
     last_success_ = {pending_->time, "", original};

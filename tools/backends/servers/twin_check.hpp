@@ -100,9 +100,9 @@ class TwinCheck {
   std::optional<sim::Time> guarded_compared_at_;  // The last time; see is_guarded().
   bool have_responses_varied_ = false;
   bool has_response_with_data_ = false;
-  std::map<std::string, std::string> first_responses_;  // To the commands without arguments.
-  // The number of commands that failed on both systems without a fault. Many show a state, as for a
-  // lock.
+  std::map<std::string, std::string> first_responses_;  // By command, if that has no arguments.
+  // The number of commands that failed on both systems without a fault. Frequent failures reveal
+  // state, as when a lock is held.
   std::size_t common_failures_ = 0;
   std::optional<std::string> end_reason_;
   bool has_known_end_ = false;            // A known crash has ended the comparison.

@@ -14,6 +14,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr int kCausesMax = 8;
+
 struct FramePatterns {
   LogPattern foreign_location{
       "^(node:|<|/rustc/|library/|index "
@@ -178,7 +180,7 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
 // one, perhaps in a child process, or if an error of Node.js has a `cause`. Follows up to `depth`
 // further causes to the root.
 std::string chained_exception(std::string_view output, const std::string& exception,
-                              int depth = 8) {
+                              int depth = kCausesMax) {
   constexpr std::string_view kCause = " [cause]: ";
   const std::size_t cause = output.rfind(kCause);
   const std::size_t end_of_object = std::min(output.find("\n}\n", cause), output.size());
@@ -187,7 +189,10 @@ std::string chained_exception(std::string_view output, const std::string& except
   } else {
     const std::size_t last = output.rfind("Traceback (most recent call last)");
     output = output.substr(0, last == output.npos ? 0 : last);
-    if (exception != "CalledProcessError" && !output.ends_with("the following exception:\n\n") &&
+    // The traceback of a child process comes directly before.
+    const bool is_of_child = exception == "CalledProcessError" &&
+                             is_exception_line(last_line(output)) && depth == kCausesMax;
+    if (!is_of_child && !output.ends_with("the following exception:\n\n") &&
         !output.ends_with("another exception occurred:\n\n"))
       return "";
   }
@@ -252,7 +257,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output, traceback.exception);
-  if (const std::string words = exception_message(traceback.heading); !frame && !words.empty())
+  if (const std::string words = exception_message(traceback.heading);
+      !frame && !words.empty() && !traceback.heading.starts_with("panic"))
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
@@ -273,25 +279,25 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 }
 
 bool ends_with_programming_error(int code, std::string_view output) {
-  static const LogPattern sanitizer(
-      "(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]|[0-9]: runtime error: [^\n]*\n$"),
+  static const LogPattern sanitizer("(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]"),
+      undefined_behavior("^[^ ]+:[0-9]+:[0-9]+: runtime error: "),
       go_or_ruby(
-          "(^|\n)((panic|fatal error): (runtime error|assignment to entry|interface "
-          "conversion|close of|send on closed|concurrent map)|"
-          "[^ \n]+:in [^\n]*\\((NoMethod|Name|Type|Key|ZeroDivision)Error\\)\n)"),
+          "^(panic|fatal error): (runtime error|assignment to entry|interface conversion|close "
+          "of|send on closed|concurrent map)|"
+          "^[^ ]+:in .*\\((NoMethod|Name|Type|Key|ZeroDivision)Error\\)$"),
       error(
           "^(Assertion|Attribute|Index|Key|Name|Range|Recursion|Reference|StackOverflow|Type|"
           "UnboundLocal|ZeroDivision)Error$|^(Arithmetic|ClassCast|ConcurrentModification|"
           "[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$"),
       network_error(": (fetch failed|terminated)$");  // Node.js reports these as TypeError.
   const std::string text = without_ignored_exceptions(output);
-  if (sanitizer.match(text)) return true;
+  if (sanitizer.match(text) || undefined_behavior.match(last_line(text))) return true;
   const Traceback traceback = final_traceback(text);
   if (!own_frame(traceback.frames)) return false;
-  if (go_or_ruby.match(text)) return true;
+  if (go_or_ruby.match(traceback.heading)) return true;
   // The traceback of a caught exception of Python begins where the program has caught it.
   const SourceFrame& outermost = traceback.frames.back();
-  const bool is_uncaught_in_python = traceback.heading.empty() && !traceback.is_of_thread &&
+  const bool is_uncaught_in_python = traceback.is_python && !traceback.is_of_thread &&
                                      !traceback.has_later_output && (code == 1 || code == 255) &&
                                      (outermost.function == "<module>" || !own_frame({outermost}));
   const bool is_uncaught_in_node = last_line(text).starts_with("Node.js v") &&

@@ -92,8 +92,10 @@ Traceback final_traceback(std::string_view output) {
       add({"", parts[2]}, gap > 0);
     } else if (is(patterns.ruby)) {
       // A backtrace that is logged has no message and no "from".
-      add({parts[3], parts[2]},
-          parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous)));
+      const bool is_first =
+          parts[1].empty() && !(line.ends_with('\'') && patterns.ruby.match(previous));
+      if (is_first) heading = line;
+      add({parts[3], parts[2]}, is_first);
     } else if (is(patterns.go)) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
     } else if (line.starts_with("\tpanic: ")) {
@@ -112,6 +114,7 @@ Traceback final_traceback(std::string_view output) {
         (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
       if (!parts.empty() && !exception.empty()) heading = line;
       if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
+      if (is(patterns.go_start)) traceback.heading = line;
       if (line.starts_with("panic: ")) {
         panic = line.substr(0, line.rfind(" [recovered")).substr(line.find(' '));
         traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
@@ -123,6 +126,7 @@ Traceback final_traceback(std::string_view output) {
     previous = line;
   }
   traceback.has_later_output = gap > 1;
+  traceback.is_python = is_python;
   return traceback;
 }
 

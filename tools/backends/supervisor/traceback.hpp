@@ -20,6 +20,7 @@ struct Traceback {
   bool is_of_thread = false;      ///< Python has reported the end of a thread, not of the process.
   std::string heading = {};       ///< The line that names the exception, except in Python.
   bool has_second_panic = false;  ///< A deferred function of Go has had an unrelated panic.
+  bool is_python = false;
   bool has_later_output = false;  ///< More than the line of the exception follows the frames.
 };
 

@@ -1,7 +1,6 @@
 #include "tools/core/scenario/find_scenario.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <system_error>
 
@@ -53,8 +52,8 @@ bool is_scenario_file(const fs::path& file) {
   const bool is_yaml = file.extension() == kEnding || file.extension() == kOtherEnding;
   if (!is_yaml || !fs::is_regular_file(file, ignored)) return false;
   const std::string text = '\n' + read_file_or_empty(file);
-  return std::ranges::any_of(std::array{"\nsim:", "{sim:", "{ sim:", ", sim:", "\"sim\":"},
-                             [&](const char* key) { return text.find(key) != text.npos; });
+  const auto has = [&](const char* key) { return text.find(key) != text.npos; };
+  return has("\nsim:") || (has("\n{") && (has("sim: 1") || has("\"sim\":")));  // Or in flow style.
 }
 
 std::vector<fs::path> list_scenario_files(const fs::path& folder) {
