@@ -107,7 +107,7 @@ class Supervisor {
   sim::Time launched_at_{};
   RecentOutput last_output_;
   std::map<int, RecentOutput> process_output_;        // By process.
-  std::optional<sim::process::CrashedThread> crash_;  // Of the latest exit, until it is reported.
+  std::optional<sim::process::CrashedThread> crash_;  // Set until the exit is reported.
   bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;
   int known_failures_ = 0;           // Since the program was last ready.
