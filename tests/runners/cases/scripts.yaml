@@ -2121,3 +2121,20 @@ message_before_record_in_any_variable:
   known:
   - cause: '*banner*'
   expect: not pass
+
+silent_program_before_known_timeout:
+  source: ours
+  command: sh test.sh
+  files:
+    data: |
+      Welcom
+    test.sh: |
+      status=0
+      [ a = b ] || { echo "FAIL: banner"; status=1; }
+      grep -q total data || status=1
+      sleep 999
+      exit $status
+  known:
+  - cause: '*banner*'
+  - cause: timeout
+  expect: not pass

@@ -86,9 +86,9 @@ class TestSteps {
   bool has_failed_prerequisite(const std::string& cause) const {
     return has_target_run(cause) && targets_.at(cause).has_failed_prerequisite;
   }
-  /// Returns true if another check may have failed without a `FAIL:` line: a program has printed
-  /// something and failed after the last such line. See also ScriptSource::has_unmarked_failure()
-  /// and silent_check().
+  /// Returns true if another check may have failed without a `FAIL:` line: a program has failed
+  /// after the last such line, and has printed something or fails its script. See also
+  /// ScriptSource::has_unmarked_failure() and silent_check().
   bool has_unmarked_failure() const {
     return has_failed_after_check_ || has_unmarked_message_ || silent_check_;
   }
