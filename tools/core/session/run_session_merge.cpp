@@ -38,6 +38,17 @@ std::vector<std::filesystem::path> own_code_files(const Environment& env) {
   return files;
 }
 
+// Returns the seeds of `source` with a failure that is not in `known`.
+std::vector<std::uint64_t> failed_seeds(const ShardResults::Source& source,
+                                        const std::vector<KnownFailure>& known) {
+  std::vector<std::uint64_t> seeds;
+  for (const auto& [seed, keys] : source.failures) {
+    if (!std::ranges::all_of(keys, [&](const FailureKey& key) { return is_known(known, key); }))
+      seeds.push_back(seed);
+  }
+  return seeds;
+}
+
 }  // namespace
 
 std::string RunSession::hash_own_code() const {
@@ -95,7 +106,7 @@ void RunSession::check_omitted_failures(const ValidatedScenario& validated) {
   const SeedRange range = flags_.seeds_for(validated.scenario).range;
   for (const auto& [origin, source] : shard_results_.sources()) {
     if (origin.scenario_hash != origin_of(validated.scenario).scenario_hash) continue;
-    for (const std::uint64_t seed : source.failed_seeds) {
+    for (const std::uint64_t seed : failed_seeds(source, validated.scenario.known_failures)) {
       if (seed >= range.first && seed <= range.last) continue;
       return report_unchecked(
           validated.file, "--results has a failure of " + validated.scenario.name + " in seed " +
@@ -114,12 +125,16 @@ void RunSession::check_unused_failures(const std::vector<ValidatedScenario>& sce
              (own.scenario_hash == origin.scenario_hash && own.overrides == origin.overrides &&
               (flags_.seeds || source.timed_shards.empty()));
     });
-    if (is_covered || source.failed_seeds.empty()) continue;
+    std::vector<KnownFailure> known;
+    for (const ValidatedScenario& each : scenarios) {
+      if (each.scenario.name == source.scenario) known = each.scenario.known_failures;
+    }
+    const std::size_t count = failed_seeds(source, known).size();
+    if (is_covered || count == 0) continue;
     report_unchecked(source.first_file.string(),
                      source.first_file.string() + " has results of " + source.scenario +
                          " with other flags, programs or another scenario, including " +
-                         counted(source.failed_seeds.size(), "failure") +
-                         "; merge them separately, or remove them");
+                         counted(count, "failure") + "; merge them separately, or remove them");
   }
 }
 

@@ -162,8 +162,12 @@ void ShardResults::add_line(const Json& json, Line line) {
     shards[json.at("shards")].insert(json.at("shard").get<std::uint64_t>());
   const bool has_failed =
       json.contains("failures") || suggests_bug(json.value("code", std::string()));
-  if (has_failed && !json.value("expected", false))
-    source.failed_seeds.insert(seeds.begin(), seeds.end());
+  if (has_failed && !json.value("expected", false)) {
+    const RunRecord record = record_from_json(json);
+    std::vector<FailureKey>& keys = source.failures[record.seed];
+    for (const RunFailure& failure : record.failures) keys.push_back(failure.key);
+    if (suggests_bug(record.key.code)) keys.push_back(record.key);
+  }
   auto& known = runs_[origin_of(json)];
   const auto is_known = [&](std::uint64_t seed) { return known.contains(seed); };
   if (seeds.empty() || std::ranges::any_of(seeds, is_known)) return;

@@ -75,7 +75,7 @@ class ShardResults {
     std::filesystem::path first_file;
     std::map<std::uint64_t, std::set<std::uint64_t>> timed_shards = {};  ///< Numbers by count.
     std::map<std::uint64_t, std::set<std::uint64_t>> other_shards = {};
-    std::set<std::uint64_t> failed_seeds = {};
+    std::map<std::uint64_t, std::vector<FailureKey>> failures = {};  ///< By seed.
 
     /// Returns the shards that have no results, e.g. "2/3": those with `--for`, if there are any. A
     /// campaign may have been continued with another count, so one complete set suffices.
