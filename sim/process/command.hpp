@@ -58,7 +58,9 @@ struct ChildExit {
   int parent = 0;
   Duration started = {};  ///< On the node's monotonic clock, as is `ended`.
   Duration ended = {};
-  bool was_terminated = false;   ///< Another process has sent it SIGINT, SIGTERM or SIGKILL.
+  /// Another process has sent it SIGINT, SIGTERM, SIGQUIT or SIGKILL, or a SIGHUP that its status
+  /// reports.
+  bool was_terminated = false;
   std::string parent_name = {};  ///< See ExecutedProgram::name.
 };
 
@@ -117,6 +119,9 @@ struct Command {
   std::function<bool(std::string_view bytes, int process)> on_channel_write = {};
   /// Likewise, for each attempt to connect or to send with a socket other than a Unix socket.
   std::function<void(int process)> on_network_use = {};
+  /// Likewise, for each attempt to open a TCP connection, and each connection to a Unix socket.
+  /// `peer` may be the process's own node.
+  std::function<void(NodeId peer)> on_connect = {};
   std::vector<MaskedResult> masked_results = {};
   /// Called when `masked_results[index]` is about to be passed on, unless it stands for success. It
   /// becomes that value if this returns true. `receiver` is the function that gets it, and `caller`

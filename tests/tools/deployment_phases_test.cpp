@@ -140,7 +140,7 @@ TEST_CASE("the readiness phase waits for a restarted server") {
   SUBCASE("and ends the run if it hangs") {
     fake.end();
     CHECK(fake.result("servers-ready") == "never ready");
-    CHECK(fake.commands.empty());
+    CHECK(fake.commands == Arguments{"db1 dump"});  // The initial state.
   }
 }
 
@@ -170,7 +170,7 @@ TEST_CASE("both kinds of comparison reach the same verdicts") {
       if (pauses) fake.db().replicas->after = 3h;
       std::optional<sim::Time> until;
       fake.respond = [&](auto& node, auto&) {
-        if (!until) until = fake.world.now() + each.lasts;
+        if (!until && node == "db2") until = fake.world.now() + each.lasts;
         return node == "db2" && fake.world.now() < *until ? each.of_db2 : Response{"x=1\n"};
       };
       REQUIRE(fake.begin());
@@ -214,7 +214,7 @@ TEST_CASE("comparisons during the run hold the clients, and precede the recovery
   CHECK(fake.phases.any(&DeploymentPhase::holds_clients));
   fake.world.run_for(100ms);
   CHECK_FALSE(fake.phases.any(&DeploymentPhase::holds_clients));
-  CHECK(fake.commands.size() == 3);
+  CHECK(fake.commands.size() == 1 + 3);  // The first has read the initial state.
   fake.end();
   CHECK(std::ranges::count(fake.commands, "db2 dump") == 5);
   CHECK(fake.result("replicas-agree") == "held");

@@ -157,27 +157,11 @@ TEST_CASE("a traceback may be logged as JSON, follow another one, or show a recu
         "exit 1 in b (RecursionError)");
   CHECK(exit_cause({1}, report({"a", "c"}, "RecursionError")).cause ==
         "exit 1 in c (RecursionError)");
-  CHECK(ends_with_programming_error(1, report({"<module>", "f"}, "KeyError: 1")));
-  CHECK_FALSE(ends_with_programming_error(
-      1, report({"<module>", "f"}, "KeyError: 1") + "recycling the worker\n"));
-  CHECK_FALSE(ends_with_programming_error(1, report({"<module>", "f"}, "BrokenPipeError")));
-  CHECK_FALSE(ends_with_programming_error(1, report({"f"}, "KeyError: 1")));
-  CHECK(
-      ends_with_programming_error(1, "a.rb:3:in `f': undefined method for nil (NoMethodError)\n"));
-  CHECK(ends_with_programming_error(
-      1, "Error: retrying\n" + report({"<module>", "f"}, "KeyError: 1")));
-  CHECK_FALSE(ends_with_programming_error(
-      1, "a.rb:3:in `f': no key (KeyError)\na.rb:9:in `g': reset (IOError)\n"));
-  CHECK(ends_with_programming_error(
-      2, "panic: assignment to entry in nil map\n\nmain.f()\n\t/m.go:3\n"));
   const std::string direct =
       "\nThe above exception was the direct cause of the following exception:\n\n";
   CHECK(exit_cause({1}, report({"f"}, "KeyError") + direct + report({"g"}, "OSError") + direct +
                             report({"h"}, "RuntimeError"))
             .cause == "exit 1 in h (RuntimeError from KeyError in f)");
-  CHECK(ends_with_programming_error(1, "TypeError: no x\n    at f (/a.js:1:2)\n\nNode.js v20\n"));
-  CHECK_FALSE(ends_with_programming_error(
-      1, "TypeError: fetch failed\n    at f (/a.js:1:2)\n\nNode.js v20\n"));
 }
 
 }  // namespace

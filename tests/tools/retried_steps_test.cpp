@@ -28,7 +28,12 @@ std::string output_without_retried(const std::string& script,
     retried.on_program_start({step.arguments[0], step.arguments, step.environment}, ++id, 1);
     output += std::to_string(step.exit_code);
     retried.on_output("?", id);
-    retried.on_child_exit({.id = id, .status = {step.exit_code}, .parent = 1});
+    if (step.arguments[0] == "cp") retried.on_file_created("/project/settings", id);
+    retried.on_child_exit({.id = id,
+                           .status = {step.exit_code},
+                           .parent = 1,
+                           .started = sim::Duration(id),
+                           .ended = sim::Duration(id)});
   }
   return joined(visible_lines(retried.other_output(output).text), "");
 }
@@ -44,6 +49,7 @@ TEST_CASE("a repeated step is a retry only if its script has reacted to the fail
   CHECK(output_without_retried(loop, {failed, {{"sleep"}}, failed, passed}) == "00");
   CHECK(output_without_retried("pytest || true; pytest", {failed, passed}) == "10");
   CHECK(output_without_retried(loop, {failed, {{"cp"}}, passed}) == "100");
+  CHECK(output_without_retried(loop, {failed, {{"mkdir"}}, passed}) == "00");
   CHECK(output_without_retried(loop, {failed, {{"pytest", "--db=b"}}}) == "10");
   CHECK(output_without_retried(loop, {failed, passed, passed}) == "100");
   CHECK(output_without_retried(loop, {passed, failed, passed}) == "010");

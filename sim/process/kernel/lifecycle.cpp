@@ -43,11 +43,15 @@ void report_exit(GuestKernel& kernel, const Process& process, int wait_status) {
   if (is_first) job->status = status;
   if (is_last) job->input.reset();
   const Process* parent = kernel.tasks.find_process(process.parent);
+  const bool was_terminated = std::ranges::any_of(process.signals_from_others, [&](int signal) {
+    return signal == SIGINT || signal == SIGTERM || signal == SIGQUIT || signal == SIGKILL ||
+           (signal == SIGHUP && (status.signal == SIGHUP || status.code == 128 + SIGHUP));
+  });
   kernel.scheduler.defer(
       [job, status, is_first, is_last,
        child = ChildExit{process.id, status, process.listened_ports, process.program,
-                         process.parent, process.started, kernel.clock.monotonic(),
-                         process.was_terminated, parent != nullptr ? parent->program.name : ""}] {
+                         process.parent, process.started, kernel.clock.monotonic(), was_terminated,
+                         parent != nullptr ? parent->program.name : ""}] {
         const Command& command = job->command;
         if (!job->is_abandoned && !is_first && command.on_child_exit) command.on_child_exit(child);
         if (!job->is_abandoned && is_first && command.on_main_exit) command.on_main_exit(status);

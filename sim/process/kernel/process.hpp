@@ -183,9 +183,9 @@ struct Process {
   pid_t session = 0;  ///< 0 if only the kernel knows it.
   std::map<pid_t, EndedChild> ended_children = {};
   bool is_ending = false;                       ///< See on_process_end().
-  std::set<std::uint16_t> listened_ports = {};  ///< See ChildExit, also for the next two.
+  std::set<std::uint16_t> listened_ports = {};  ///< See ChildExit, also for the next.
   ExecutedProgram program = {};
-  bool was_terminated = false;
+  std::set<int> signals_from_others = {};  ///< Those that other processes have sent with kill(2).
 };
 
 }  // namespace ordeal::sim::process

@@ -64,6 +64,8 @@ class Socket : public File, public std::enable_shared_from_this<Socket> {
   virtual Result listen(int /*backlog*/) { return -EOPNOTSUPP; }
   virtual Result accept(std::shared_ptr<Socket>& /*accepted*/) { return -EOPNOTSUPP; }
   virtual Result connect(const SocketName& name) = 0;
+  /// Returns the node at the other end of a TCP connection, or kNoNode.
+  virtual NodeId peer_node() const { return kNoNode; }
   virtual Result shut_down(bool reading, bool writing) = 0;
   virtual Result send(std::string_view bytes, const Envelope& envelope) = 0;
   Result write(std::string_view bytes) final { return send(bytes, {}); }

@@ -93,6 +93,8 @@ class TcpSocket final : public InetSocket {
     return -EINPROGRESS;
   }
 
+  NodeId peer_node() const override { return peer_ ? node_at(peer_->address) : kNoNode; }
+
   Result shut_down(bool reading, bool writing) override {
     if (listener_) {
       if (reading) stop_listening();

@@ -69,8 +69,8 @@ Result sys_kill(Call& call, pid_t target, int signal) {
                              : process.group == (target == 0 ? call.process.group : -target);
     if (matches) receivers.push_back(&process);
   }
-  if (signal == SIGINT || signal == SIGTERM || signal == SIGKILL) {
-    for (Process* receiver : receivers) receiver->was_terminated |= receiver != &call.process;
+  for (Process* receiver : receivers) {
+    if (receiver != &call.process) receiver->signals_from_others.insert(signal);
   }
   const Result result = signal_processes(call, receivers, signal);
   if (result != kNative || !call.kernel.is_restored()) return result;

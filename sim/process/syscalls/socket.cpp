@@ -79,6 +79,10 @@ Result sys_connect(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const auto& notify = call.process.job->command.on_network_use;
   if (notify && socket->family != AF_UNIX) notify(call.process.id);
   const Result result = socket->connect(read_socket_name(call, *socket, name, size));
+  const auto& on_connect = call.process.job->command.on_connect;
+  const bool is_local = socket->family == AF_UNIX && socket->kind == SOCK_STREAM && result == 0;
+  const NodeId peer = is_local ? call.kernel.node.id() : socket->peer_node();
+  if (on_connect && peer != kNoNode) on_connect(peer);
   if (result != -EINPROGRESS && result != -EALREADY) return result;
   socket->awaits_output = true;
   if (socket->flags & O_NONBLOCK) return result;

@@ -990,7 +990,7 @@ dash_python_variable_rerun_if_saved_status:
       fi
       exit $rc
     test_stock.py: *shared_file_1
-  expect: not fail
+  expect: pass
 
 bash_args_wrapper_repeats_beside_checked_wrapper:
   source: after the run()/die() wrappers of public runtests.sh scripts
@@ -2137,4 +2137,56 @@ silent_program_before_known_timeout:
   known:
   - cause: '*banner*'
   - cause: timeout
+  expect: not pass
+
+silent_program_before_known_line_and_timeout:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: |
+      status=0
+      sh total.sh || status=1
+      sh banner.sh || { echo "FAIL: banner"; status=1; }
+      sleep 1000
+      exit $status
+    total.sh: exit 1
+    banner.sh: exit 1
+  known: [{cause: '*banner*'}, {cause: timeout}]
+  expect: not pass
+
+silent_program_before_timeout_without_known_line:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: &silent_step_and_hang |
+      status=0
+      sh total.sh || status=1
+      sleep 1000
+      exit $status
+    total.sh: exit 1
+  known: [{cause: timeout}]
+  expect: not pass
+
+passed_program_before_known_timeout:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: *silent_step_and_hang
+    total.sh: exit 0
+  known: [{cause: timeout}]
+  expect: pass
+
+silent_program_in_script_that_prints_results:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: |
+      status=0
+      echo 1..1; echo "ok 1 - cart"
+      sh total.sh || status=1
+      sh banner.sh || { echo "FAIL: banner"; status=1; }
+      exit $status
+    total.sh: exit 1
+    banner.sh: exit 1
+  known: [{cause: '*banner*'}]
   expect: not pass

@@ -70,7 +70,7 @@ class DeploymentPhase {
 
   // Queries of servers, clients and other phases; see PhaseSequence::any().
 
-  /// Returns true while no client may begin an operation.
+  /// Returns true while no client may begin an operation, and the tests may not begin their set-up.
   virtual bool holds_clients() const { return false; }
   /// Returns true while the phase is changing the cluster, so that states cannot be compared.
   virtual bool is_changing_cluster() const { return false; }

@@ -31,6 +31,7 @@ class RecoveryPhase final : public DeploymentPhase {
     for (const NodeGroup& group : control_.deployment().groups) {
       if (!group.has_recovery_check()) continue;
       groups_.push_back({{context, group}});
+      groups_.back().states.read_initial_state();
       after_ = std::max(after_, *group.replicas->after);
       within_ = std::max(within_, group.replicas->within);
       if (group.nodes.size() > 1) agreement_ = agreement_property(context);
@@ -52,6 +53,14 @@ class RecoveryPhase final : public DeploymentPhase {
 
   PhaseStep advance() override {
     return next_ != nullptr ? (this->*next_)() : PhaseStep::finished();
+  }
+
+  bool holds_clients() const override {
+    return std::ranges::any_of(groups_, &ReplicaStates::holds_clients, &Group::states);
+  }
+
+  void add_warnings(std::vector<protocols::Warning>& warnings) const override {
+    warnings.insert(warnings.end(), doubts_.begin(), doubts_.end());
   }
 
  private:
@@ -91,6 +100,8 @@ class RecoveryPhase final : public DeploymentPhase {
   }
 
   PhaseStep pause_servers() {
+    if (std::ranges::any_of(groups_, &ReplicaStates::awaits_initial_state, &Group::states))
+      return PhaseStep::wait(kRecoveryTick);
     for (std::size_t id = context_.servers.size(); id < world_.node_count(); ++id)
       world_.kill({static_cast<std::uint32_t>(id)});
     for (const sim::NodeId node : context_.servers) {
@@ -137,6 +148,7 @@ class RecoveryPhase final : public DeploymentPhase {
   PhaseStep conclude() {
     for (const Group& group : groups_) {
       if (!has_restarted_ && !has_state(group.states)) return PhaseStep::finished();
+      if (!has_restarted_ && !violation_in(group)) require_evidence(group.states);
       if (has_restarted_ || group.states.nodes().size() > 1) evaluate(group);
     }
     std::erase_if(groups_, std::not_fn(&Group::restarts));
@@ -177,6 +189,14 @@ class RecoveryPhase final : public DeploymentPhase {
     return false;
   }
 
+  void require_evidence(const ReplicaStates& states) {
+    const std::optional<protocols::Warning> doubt = states.doubt();
+    if (!doubt) return;
+    doubts_.push_back(*doubt);
+    context_.properties.declare("the state of " + states.group().name,
+                                protocols::PropertyKind::always, protocols::RequiredIn::every_run);
+  }
+
   std::optional<StateViolation> violation_in(const Group& group) const {
     if (has_restarted_) return group.states.change_since(group.before_restart);
     return group.states.disagreement(", " + wait_text(after_) + " after the last write");
@@ -198,6 +218,7 @@ class RecoveryPhase final : public DeploymentPhase {
   std::size_t agreement_ = 0, survival_ = 0;  // The properties, if any group has them.
   std::vector<Group> groups_;
   std::vector<sim::NodeId> held_back_;
+  std::vector<protocols::Warning> doubts_;
   sim::Duration after_{}, within_{};  // The longest of any group.
   Step next_ = nullptr;
   sim::Time polling_since_{}, reading_since_{};

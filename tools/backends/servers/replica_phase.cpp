@@ -15,7 +15,6 @@ namespace ordeal::tools {
 namespace {
 
 constexpr sim::Duration kReplicaTick = std::chrono::milliseconds(20);
-constexpr sim::Duration kReadingTimeout = std::chrono::seconds(10);
 
 bool is_compared_when_quiet(const NodeGroup& group) {
   return group.has_final_comparison() || (group.replicas && group.replicas->every);
@@ -26,7 +25,9 @@ class ReplicaPhase final : public DeploymentPhase {
   explicit ReplicaPhase(const PhaseContext& context)
       : context_(context), world_(context.world), property_(agreement_property(context)) {
     for (const NodeGroup& group : context.control.deployment().groups) {
-      if (is_compared_when_quiet(group)) groups_.push_back({{context, group}, *group.replicas});
+      if (!is_compared_when_quiet(group)) continue;
+      groups_.push_back({{context, group}, *group.replicas});
+      if (!group.has_recovery_check()) groups_.back().states.read_initial_state();
     }
   }
 
@@ -53,16 +54,14 @@ class ReplicaPhase final : public DeploymentPhase {
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
     for (const Group& group : groups_) {
-      const std::optional<std::string> defect = group.states.readings().front().defect();
-      if (defect && !group.has_evidence)
-        warnings.push_back({kWeakComparisonCode,
-                            "replicas.state of " + group.states.group().name + ' ' + *defect});
+      if (group.doubt && !group.has_evidence) warnings.push_back(*group.doubt);
     }
   }
 
   bool rechecks_readiness() const override { return false; }
   bool holds_clients() const override {
-    return std::ranges::any_of(groups_, [](const Group& each) { return !!each.comparison; });
+    return std::ranges::any_of(
+        groups_, [](const Group& each) { return each.comparison || each.states.holds_clients(); });
   }
 
  private:
@@ -76,7 +75,8 @@ class ReplicaPhase final : public DeploymentPhase {
     const ReplicaOptions& options;
     std::optional<Comparison> comparison = {};
     bool has_command_worked = false;
-    bool has_evidence = false;  // Equal states are none if they are empty.
+    bool has_evidence = false;
+    std::optional<protocols::Warning> doubt = {};  // About the last states that were equal.
     bool is_done = false;
   };
 
@@ -107,6 +107,7 @@ class ReplicaPhase final : public DeploymentPhase {
   // Returns the time until the comparison's next step, or nothing at its end. The pause between two
   // rounds grows with the time so far, because each starts a process on every replica.
   std::optional<sim::Duration> compare(Group& group) {
+    if (group.states.awaits_initial_state()) return kReplicaTick;
     const sim::Time now = world_.now();
     const sim::Duration within = group.options.within;
     if (!group.comparison) group.comparison = Comparison{now, faults_->records().size(), {}};
@@ -142,8 +143,9 @@ class ReplicaPhase final : public DeploymentPhase {
       auto key = found->key;
       if (group.options.after) key.cause += " during the run";  // It must not hide a later one.
       context_.properties.report(property_, key, found->description, {found->details});
-    } else if (group.states.readings().front().has_state()) {
-      group.has_evidence = true;
+    } else if (!group.options.after) {  // The recovery check needs evidence of its own.
+      group.doubt = group.states.doubt();
+      group.has_evidence |= !group.doubt;
       if (std::ranges::all_of(groups_, is_covered)) context_.properties.held(property_);
     }
     group.is_done = found.has_value();

@@ -67,8 +67,9 @@ void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
     script.has_repeated_pass = true;
   }
   std::erase_if(script.failed, [&](Step& step) {
-    const bool is_directly_repeated = std::exchange(step.is_latest, false) && is_same(step.program);
-    const bool may_retry = is_directly_repeated && source_of(script).may_retry(program);
+    const bool is_repeated = step.has_same_files && is_same(step.program);
+    const bool is_directly_repeated = std::exchange(step.is_latest, false) && is_repeated;
+    const bool may_retry = is_repeated && source_of(script).may_retry(program);
     step.is_repeated = may_retry && !script.has_repeated_pass;
     if (is_directly_repeated && !may_retry && runs_scripts(script.program.name))
       script.lost_checks.merge(step.failed_checks);
@@ -126,7 +127,7 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
   if (path.starts_with("/dev/") || path.ends_with(".log") || path.ends_with(".out")) return;
   running_[process].has_written_file = true;
   if (!scripts_.contains(process)) return;
-  for (Step& step : scripts_[process].failed) step.is_latest = false;
+  for (Step& step : scripts_[process].failed) step.has_same_files = false;
 }
 
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
@@ -144,7 +145,7 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   step.ended = child.ended;
   if (step.has_written_file && scripts_.contains(child.parent)) {
     for (Step& failed : scripts_[child.parent].failed)
-      failed.is_latest &= child.started < failed.ended;
+      failed.has_same_files &= child.started < failed.ended;
   }
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {

@@ -18,7 +18,7 @@
 namespace ordeal::tools {
 
 /// A retry has an option that selects the tests that have failed. Or it repeats a step that has
-/// never passed, directly after it, because of its exit status.
+/// never passed, because of its exit status, and no file has been written in between.
 class RetriedSteps {
  public:
   explicit RetriedSteps(FileReader read_file) : read_file_(std::move(read_file)) {}
@@ -50,7 +50,8 @@ class RetriedSteps {
     std::set<std::string> failed_checks = {};  // Also those of its failed children.
     sim::Duration ended = {};
     bool has_written_file = false;
-    bool is_latest = true;  // Its script has only waited since.
+    bool is_latest = true;       // Its script has only waited since.
+    bool has_same_files = true;  // Neither its script nor another step has written a file since.
     bool is_repeated = false;
     bool has_failed_again = false;  // In its latest repetition.
   };

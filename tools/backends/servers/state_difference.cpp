@@ -129,11 +129,13 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 
 bool is_error_message(const std::string& text) {
   static const LogPattern error(
-      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM) |\\(error\\)|(ERROR|[Ee]rror|[Uu]sage): |ERROR [0-9]{4} "
+      "^[[:space:]]*(-?(ERR|NOAUTH|NOPERM|WRONGTYPE|WRONGPASS|LOADING|MASTERDOWN|CLUSTERDOWN|"
+      "MISCONF|MOVED) |\\(error\\)|(ERROR|[Ee]rror|[Uu]sage): |ERROR [0-9]{4} "
       "|"
       "(Unauthorized|Forbidden)[[:space:]]*$|\\{ *\"error\" *: *\"[^\"])");
+  static const LogPattern list_of_values("^error: [^\n]*\n[a-z0-9][^:\n]*(\n|$)");
   const bool is_one_message = text.find('\n') >= text.size() - 1 || text.starts_with('<');
-  return text.size() <= kErrorMessageBytesMax &&
+  return text.size() <= kErrorMessageBytesMax && !list_of_values.match(text) &&
          (error.match(text) || (is_one_message && is_unknown_request(text)));
 }
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/backends/supervisor/file_reader.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
@@ -46,9 +47,6 @@ bool has_match(const std::vector<std::string>& lines, const LogPattern& pattern)
 
 /// Returns the failed test that unittest prints as "NAME (PATH)".
 ReportedTest unittest_case(const std::string& name, const std::string& path);
-
-/// Returns the contents of a file, or nullopt if it cannot be read.
-using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
 
 bool is_report_name(const std::string& path);
 

@@ -39,6 +39,7 @@ TestRunner::TestRunner(const PhaseContext& context)
       control_(context.control),
       plan_(*control_.deployment().tests),
       properties_(context.properties),
+      phases_(context.phases),
       contacts_(world_, control_.deployment()),
       outages_(world_, control_, contacts_) {
   add(listed_commands(plan_, world_.find(kTestRunner)));
@@ -90,6 +91,8 @@ bool TestRunner::has_faults_begun() const {
 SetupState TestRunner::advance_setup() {
   if (is_blocked()) return SetupState::failed;
   if (stage_ == Stage::starting) {
+    if (control_.has_started() && phases_.any(&DeploymentPhase::holds_clients))
+      return SetupState::running;
     sim::Time progress{};
     for (const auto& [id, node] : control_.supervision().nodes)
       progress = std::max(progress, node.first_ready.value_or(sim::Time{}));
@@ -307,6 +310,7 @@ void TestRunner::execute(Execution& execution) {
     note_unaffected_step(execution, execution.steps->last_writer(), execution.last_exec);
   if (execution.steps && status != nullptr)
     execution.steps->on_main_exit(*status, execution.progress.failed_command());
+  if (execution.steps && status == nullptr) execution.steps->on_timeout();
   control_.kill(node, execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);

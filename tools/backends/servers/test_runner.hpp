@@ -165,6 +165,7 @@ class TestRunner final : public DeploymentPhase {
   DeploymentControl& control_;
   const TestPlan& plan_;
   PropertyRecorder& properties_;
+  const PhaseSequence& phases_;
   ContactGraph contacts_;
   ServerOutages outages_;
   const sim::FaultDriver* faults_ = nullptr;

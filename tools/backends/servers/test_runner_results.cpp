@@ -199,7 +199,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         "or crashes, give it a timeout in the runner, or choose a reporter that prints each test "
         "as it ends");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
-             !output.script_causes.empty()) {
+             (!output.script_causes.empty() || execution.steps->has_timed_out())) {
     const std::optional<std::string>& check = execution.steps->silent_check();
     withhold((check ? " has a check without a `FAIL:` line (" + *check + "),"
                     : " has a step that fails") +

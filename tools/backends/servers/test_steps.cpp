@@ -191,13 +191,8 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
   if (std::ranges::none_of(lines, is_failed_check)) {
     processes_[child.parent].silent_failures[step_name(child.program)] = {child.program,
                                                                           failed_check_count_};
-    if (failed_check_count_ == 0) return std::nullopt;
-    // This cannot wait for the exit of the script, which may hang.
-    const Process& script = processes_[child.parent];
-    has_failed_after_check_ |= lines.empty()
-                                   ? ScriptSource(script.program, script.paths_read, read_file_)
-                                         .fails_silently_with(child.program)
-                                   : !process.has_children && child.id == last_writer_;
+    has_failed_after_check_ |= failed_check_count_ != 0 && !lines.empty() &&
+                               !process.has_children && child.id == last_writer_;
     return std::nullopt;
   }
   note_unmarked_failure(process, child.status);

@@ -50,6 +50,9 @@ class TestSteps {
 
   /// Notes the end of the command's own process. `run` is RunnerProgress::failed_command().
   void on_main_exit(sim::process::ExitStatus status, RunnerState run);
+  /// Notes that the command has not ended in time.
+  void on_timeout();
+  bool has_timed_out() const { return has_timed_out_; }
 
   /// Returns the results of Go, GoogleTest, Catch2 and doctest that a known test must not affect.
   static std::vector<sim::process::MaskedResult> compiled_results();
@@ -149,7 +152,7 @@ class TestSteps {
 
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
-  void note_unmarked_failure(const Process& script, sim::process::ExitStatus status);
+  void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
   bool are_known(const std::vector<ExitCause>& causes) const;
@@ -178,6 +181,7 @@ class TestSteps {
   std::set<std::string> created_files_;
   int youngest_writer_ = 0;
   int last_writer_ = 0;
+  bool has_timed_out_ = false;
   bool stops_at_failure_ = false;
   bool has_make_stopped_ = false;
   bool has_make_failed_ = false;

@@ -8,6 +8,7 @@
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_steps.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -82,17 +83,23 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   }
 }
 
-void TestSteps::note_unmarked_failure(const Process& script, ExitStatus status) {
-  if (!read_(script.output, script.reports).cases.empty()) return;
+void TestSteps::on_timeout() {
+  has_timed_out_ = true;
+  for (const auto& [id, process] : processes_) note_unmarked_failure(process, std::nullopt);
+}
+
+// `status` is unset if the script still runs. If Python prints results, it is the runner itself.
+void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitStatus> status) {
+  if (!is_shell_utility(script.program.name) && !read_(script.output, script.reports).cases.empty())
+    return;
   const ScriptSource source(script.program, script.paths_read, read_file_);
   has_unmarked_message_ |= source.has_unmarked_failure(script.output);
   for (const auto& [name, step] : script.silent_failures) {
-    if (!silent_check_ &&
-        source.fails_silently_with(step.program, step.earlier_checks == failed_check_count_))
-      silent_check_ = name;
+    const bool is_last = status && step.earlier_checks == failed_check_count_;
+    if (!silent_check_ && source.fails_silently_with(step.program, is_last)) silent_check_ = name;
   }
   if (!silent_check_ && !printed_failures(script.output).empty())
-    silent_check_ = source.silent_check(status.code, script.output);
+    silent_check_ = source.silent_check(status ? status->code : -1, script.output);
 }
 
 // A fork that has failed to start a program has the arguments of its parent, but no output.

@@ -80,15 +80,6 @@ std::string bare_function(const std::string& symbol) {
   return name.find(".(") != name.npos ? name : name.substr(0, name.find('('));
 }
 
-std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
-  for (const SourceFrame& frame : frames) {
-    if (!frame_patterns().foreign_location.match(frame.location) &&
-        !frame_patterns().foreign_function.match(lower_case(frame.function)))
-      return SourceFrame{frame.function, frame.location.substr(frame.location.rfind('/') + 1)};
-  }
-  return std::nullopt;
-}
-
 // The frames within a panic of Go are those of deferred functions, which only report it.
 std::vector<SourceFrame> from_first_panic(std::vector<SourceFrame> frames) {
   const auto panic = std::find_if(frames.rbegin(), frames.rend(), [](const SourceFrame& frame) {
@@ -240,6 +231,15 @@ bool ends_with_error(std::string_view output) {
 
 }  // namespace
 
+std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
+  for (const SourceFrame& frame : frames) {
+    if (!frame_patterns().foreign_location.match(frame.location) &&
+        !frame_patterns().foreign_function.match(lower_case(frame.function)))
+      return SourceFrame{frame.function, frame.location.substr(frame.location.rfind('/') + 1)};
+  }
+  return std::nullopt;
+}
+
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
                      const std::vector<sim::process::Frame>& stack, bool ends_with_message) {
   constexpr std::size_t kTailBytesMax = 64 << 10;
@@ -276,36 +276,6 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
           : died_at.empty() ? ""
                             : died_at[2] + ':' + died_at[3],
           suffix};
-}
-
-bool ends_with_programming_error(int code, std::string_view output) {
-  static const LogPattern sanitizer("(^|\n)SUMMARY: [A-Za-z]+Sanitizer: [A-Za-z]"),
-      undefined_behavior("^[^ ]+:[0-9]+:[0-9]+: runtime error: "),
-      go_or_ruby(
-          "^(panic|fatal error): (runtime error|assignment to entry|interface conversion|close "
-          "of|send on closed|concurrent map)|"
-          "^[^ ]+:in .*\\((NoMethod|Name|Type|Key|ZeroDivision)Error\\)$"),
-      error(
-          "^(Assertion|Attribute|Index|Key|Name|Range|Recursion|Reference|StackOverflow|Type|"
-          "UnboundLocal|ZeroDivision)Error$|^(Arithmetic|ClassCast|ConcurrentModification|"
-          "[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$"),
-      network_error(": (fetch failed|terminated)$");  // Node.js reports these as TypeError.
-  const std::string text = without_ignored_exceptions(output);
-  if (sanitizer.match(text) || undefined_behavior.match(last_line(text))) return true;
-  const Traceback traceback = final_traceback(text);
-  if (!own_frame(traceback.frames)) return false;
-  if (go_or_ruby.match(traceback.heading)) return true;
-  // The traceback of a caught exception of Python begins where the program has caught it.
-  const SourceFrame& outermost = traceback.frames.back();
-  const bool is_uncaught_in_python = traceback.is_python && !traceback.is_of_thread &&
-                                     !traceback.has_later_output && (code == 1 || code == 255) &&
-                                     (outermost.function == "<module>" || !own_frame({outermost}));
-  const bool is_uncaught_in_node = last_line(text).starts_with("Node.js v") &&
-                                   !network_error.match(traceback.heading) &&
-                                   text.find("[cause]: ") == text.npos;
-  return error.match(traceback.exception) &&
-         (is_uncaught_in_python || is_uncaught_in_node ||
-          traceback.heading.starts_with("Exception in thread \"main\""));
 }
 
 bool ends_with_uncaught_exception(std::string_view output,

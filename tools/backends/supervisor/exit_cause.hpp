@@ -2,12 +2,14 @@
 // Distinguishes the fatal errors of a program. Many programs use one exit code for all of them, so
 // the cause includes the innermost frame of the program's own code.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/process/host.hpp"
 #include "tools/backends/supervisor/message_pattern.hpp"
+#include "tools/backends/supervisor/traceback.hpp"
 
 namespace ordeal::tools {
 
@@ -18,6 +20,10 @@ struct ExitCause {
   std::string suffix = {};  ///< The part of `cause` after the status, e.g. " in apply".
   bool is_step = false;     ///< `cause` names a failed check or target of a script, not a status.
 };
+
+/// Returns the first of `frames` that is outside libraries, interpreters and helpers such as
+/// `fatal`, without its folder.
+std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames);
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of
 /// `output`, or else from `stack`. Skips libraries, interpreters, and helpers such as `fatal`.
@@ -30,10 +36,6 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 /// returns from main(), which `stack` must show, but only once its other threads have ended.
 bool ends_with_uncaught_exception(std::string_view output,
                                   const std::vector<sim::process::Frame>& stack);
-
-/// Returns true if the `output` of a process that has exited with `code` ends with the report of a
-/// sanitizer, or with an uncaught exception that no fault explains, such as TypeError or KeyError.
-bool ends_with_programming_error(int code, std::string_view output);
 
 /// Returns the failure that fail_at_exit() reports.
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -5,8 +5,10 @@
 #include <csignal>
 #include <utility>
 
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/backends/supervisor/traceback.hpp"
+#include "tools/backends/supervisor/worker_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -20,6 +22,7 @@ constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
 constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
 constexpr int kKnownFailuresMax = 3;
+constexpr std::size_t kLogFilesMax = 8;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
 constexpr std::array kDaemonAdvice = {
@@ -78,9 +81,17 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
     is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
+  command.on_file_created = [this](const std::string& path, int) {
+    static const LogPattern log_file("[._-](log|err|out)$|/logs?/");
+    if (state_.created_files.insert(path).second && state_.log_offsets.size() < kLogFilesMax &&
+        log_file.match(path))
+      state_.log_offsets.emplace(path, 0);
+  };
+  for (auto& [path, offset] : state_.log_offsets) offset = host.read_file(path).value_or("").size();
   command.keeps_last_stack = true;
   last_output_ = {};
   process_output_.clear();
+  early_bugs_.clear();
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
   host.take_crash();  // An earlier crash must not explain this program's failure.
@@ -109,6 +120,8 @@ bool Supervisor::set_ready() {
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
   if (!state_.first_ready) state_.first_ready = state_.last_ready;
+  for (const auto& [arguments, bug] : std::exchange(early_bugs_, {}))
+    report_child(bug.first, bug.second);
   return true;
 }
 
@@ -194,23 +207,31 @@ ExitStatus Supervisor::without_handler(ExitStatus status) {
   return is_orderly ? status : ExitStatus{0, signal};
 }
 
-// In a language with exceptions, a worker crashes by exiting. A script may run anything, such as a
-// probe that fails until the server is ready.
+// A shell script may run anything. Another launcher may repeat a probe until that succeeds, so an
+// error during the start counts only if its command has not succeeded when the server is ready.
 void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   const auto output = process_output_.extract(child.id);
   const std::string_view text = output ? output.mapped().recent_text(node_.kernel().now()) : "";
-  const bool has_bug = child.status.code != 0 && !options_.restart && !state_.unready_since &&
-                       !state_.is_shutting_down && !is_shell_utility(child.parent_name) &&
-                       !child.was_terminated &&
-                       ends_with_programming_error(child.status.code, text);
+  const bool has_bug = child.status.code != 0 && !options_.restart && !state_.is_shutting_down &&
+                       !is_shell_utility(child.parent_name) && !child.was_terminated &&
+                       ends_with_bug(text, std::bind_front(&sim::process::Host::read_file, host_));
+  if (child.status.is_success()) early_bugs_.erase(child.program.arguments);
+  if (has_bug && state_.unready_since && !state_.is_rechecked) {
+    early_bugs_[child.program.arguments] = {child.status, std::string(text)};
+    return crash_.reset();
+  }
   if (!child.status.is_crash() && !has_bug) return crash_.reset();
+  report_child(child.status, has_bug ? text : last_output_.recent_text(node_.kernel().now()));
+}
+
+void Supervisor::report_child(ExitStatus status, std::string_view output) {
   const std::string event = std::string("has a child process that ") +
-                            (has_bug ? "ended with " : "died of ") + child.status.text();
-  if (is_excused_by_disk(child.status, true)) {
+                            (status.is_crash() ? "died of " : "ended with ") + status.text();
+  if (is_excused_by_disk(status, true)) {
     ++supervision_.disk_error_exits;
     excuse(event + " after a disk error");
   } else {
-    fail({event}, child.status, has_bug ? text : last_output_.recent_text(node_.kernel().now()));
+    fail({event}, status, output);
   }
 }
 
@@ -234,6 +255,19 @@ void Supervisor::excuse(const std::string& event) {
   options_.log(event);
 }
 
+// Returns the cause of an exit if the program has ended a log file with a traceback.
+std::optional<ExitCause> Supervisor::logged_cause(ExitStatus status) const {
+  constexpr std::size_t kTailBytes = 64 << 10;
+  for (const auto& [path, offset] : state_.log_offsets) {
+    const std::string text = host_->read_file(path).value_or("");
+    const std::string_view tail = std::string_view(text).substr(std::max(
+        offset > text.size() ? 0 : offset, text.size() - std::min(text.size(), kTailBytes)));
+    ExitCause exit = exit_cause(status, tail);
+    if (!exit.site.empty() && is_last_error(final_traceback(tail), tail)) return exit;
+  }
+  return std::nullopt;
+}
+
 // `output` is what the process has printed last. Returns true if the failure is known.
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_view output) {
   state_.failed_at = node_.kernel().now();
@@ -242,7 +276,10 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_vie
   if (output.empty() && status.code == 1 &&
       ends_with_uncaught_exception(last_output_.text, thread.stack))
     output = last_output_.text;
-  state_.failure = failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_);
+  failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_);
+  if (failure.cause.suffix.empty() && failure.cause.site.empty() && status.code != 0)
+    failure.cause = logged_cause(status).value_or(failure.cause);
+  state_.failure = failure.cause;
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

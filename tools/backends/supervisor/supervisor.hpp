@@ -92,9 +92,11 @@ class Supervisor {
   void on_main_exit(sim::process::ExitStatus status);
   void count_exit(sim::process::ExitStatus status, sim::Duration uptime);
   void on_child_exit(const sim::process::ChildExit& child);
+  void report_child(sim::process::ExitStatus status, std::string_view output);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
   void excuse(const std::string& event);
+  std::optional<ExitCause> logged_cause(sim::process::ExitStatus status) const;
   bool fail(ProcessFailure failure, sim::process::ExitStatus status, std::string_view output);
   void finish_shutdown();
 
@@ -106,7 +108,9 @@ class Supervisor {
   sim::process::JobId job_ = 0;
   sim::Time launched_at_{};
   RecentOutput last_output_;
-  std::map<int, RecentOutput> process_output_;        // By process.
+  std::map<int, RecentOutput> process_output_;  // By process.
+  // The status and the output of the children that have failed during the start, by command line.
+  std::map<std::vector<std::string>, std::pair<sim::process::ExitStatus, std::string>> early_bugs_;
   std::optional<sim::process::CrashedThread> crash_;  // Set until the exit is reported.
   bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;

@@ -36,6 +36,11 @@ bool is_exception_line(const std::string& line) {
   return traceback_patterns().exception.match(line).has_value();
 }
 
+bool is_last_error(const Traceback& traceback, std::string_view output) {
+  static const LogPattern announcement("exit|terminat|shutting|aborting|crash|dying|died");
+  return !traceback.has_later_output || announcement.match(lower_case(last_line(output)));
+}
+
 std::string without_ignored_exceptions(std::string_view output) {
   static const LogPattern report(
       "(^|\n)Exception ignored [^\n]*\nTraceback [^\n]*\n( [^\n]*\n)+[^\n]*");

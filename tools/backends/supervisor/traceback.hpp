@@ -28,6 +28,10 @@ struct Traceback {
 /// error was then handled.
 Traceback final_traceback(std::string_view output);
 
+/// Returns true if nothing follows `traceback` in `output`, except for the announcement of an exit.
+/// The program may otherwise have handled the error, and have exited for another reason.
+bool is_last_error(const Traceback& traceback, std::string_view output);
+
 /// Returns true for a line such as "KeyError: 'term'".
 bool is_exception_line(const std::string& line);
 
