@@ -153,6 +153,11 @@ void ScriptSource::add_statement(std::string text, std::string connector,
   }
 }
 
+bool ScriptSource::has_pipefail() const {
+  static const LogPattern option("pipefail");
+  return has_statement(option);
+}
+
 bool ScriptSource::has_statement(const LogPattern& pattern) const {
   return std::ranges::any_of(statements_,
                              [&](const Statement& each) { return !!pattern.match(each.text); });

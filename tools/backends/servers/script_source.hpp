@@ -64,6 +64,7 @@ class ScriptSource {
 
   void add_statement(std::string text, std::string connector, const std::string& source);
   bool has_statement(const LogPattern& pattern) const;
+  bool has_pipefail() const;
 
   // In script_source_retries.cpp.
   bool may_hold(const std::string& variable, const sim::process::ExecutedProgram& step) const;

@@ -16,7 +16,6 @@ using sim::process::ExecutedProgram;
 using Words = std::set<std::string>;
 
 struct CheckPatterns {
-  LogPattern pipefail{"pipefail"};
   LogPattern errexit{"^(set |(/[a-z/]*)?(ba|da)?sh )?-[a-z]*e|^set -o errexit"},
       no_errexit{"^set \\+[a-z]*e"};
   // Matches e.g. "status=1" and "((failed++))", but not a count of the checks that have passed.
@@ -201,8 +200,7 @@ bool ScriptSource::fails_silently_with(const ExecutedProgram& step, bool is_last
     const bool is_piped = each.text.find('|', each.text.rfind(name)) != std::string::npos;
     const bool is_argument =
         each.text.find("$(") != each.text.npos && !patterns.update.match(each.text);
-    if ((is_piped && !has_statement(patterns.pipefail)) || is_argument || each.text.ends_with('&'))
-      return false;
+    if ((is_piped && !has_pipefail()) || is_argument || each.text.ends_with('&')) return false;
     if (each.keyword.empty() && each.connector.empty())
       return is_last && each.function.empty() && stops_at_errors();
     for (std::size_t k = i + 1; k < statements_.size(); ++k) {

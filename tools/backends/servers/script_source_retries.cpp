@@ -34,8 +34,7 @@ struct RetryPatterns {
   LogPattern end_of_loop{"^done([ \t<>|)]|$)"};
   // Matches a comparison that neither a success nor the usual failure satisfies.
   LogPattern unusual_status{"[^ ]+ *((-gt|>) *[1-9]|(-ge|>=|-eq| ==?) *([2-9]|1[0-9])|(-lt|<) *0)"};
-  LogPattern filter{"\\| *(tee|cat|tail|sed)([ \t][^|]*)?$"}, pipefail{"pipefail"},
-      pipe_status{"PIPESTATUS"};
+  LogPattern filter{"\\| *(tee|cat|tail|sed)([ \t][^|]*)?$"}, pipe_status{"PIPESTATUS"};
   LogPattern end_of_block{"^(fi|esac|done)$"};
 };
 
@@ -151,7 +150,7 @@ bool ScriptSource::decides_repetition(std::size_t call, const std::set<std::size
   const std::optional<std::size_t> end = repetition_of(call, calls);
   if (!end) return false;
   const Statement& next = statements_[call + 1];
-  if (patterns.filter.match(own.text) && !has_statement(patterns.pipefail) &&
+  if (patterns.filter.match(own.text) && !has_pipefail() &&
       next.text.find("PIPESTATUS") == std::string::npos)
     return false;
   if (own.is_in_loop_condition()) return true;
@@ -212,7 +211,7 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
     const Statement& own = statements_[call];
     if (overwrites_status(call, calls)) return true;
     if (own.text.ends_with('&') || own.text.find("$(") != own.text.npos) return false;
-    if (patterns.filter.match(own.text) && !has_statement(patterns.pipefail))
+    if (patterns.filter.match(own.text) && !has_pipefail())
       return !has_statement(patterns.pipe_status);
     const auto next = std::find_if(
         statements_.begin() + static_cast<std::ptrdiff_t>(call) + 1, statements_.end(),

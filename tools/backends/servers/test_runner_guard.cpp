@@ -197,9 +197,11 @@ void TestRunner::check_guarded_steps(const std::set<std::string>& steps) {
 void TestRunner::note_ignored_step(const Execution& execution, const TestOutput& output) {
   const FailurePattern& guarded = control_.failures().guarded;
   const std::string& name = execution.test->name;
-  for (const std::string& check : execution.retried_steps.lost_checks()) {
-    const bool is_visible =
-        std::ranges::count(printed_failures(execution.output), check, &ExitCause::cause) != 0;
+  const std::set<std::string> lost = execution.retried_steps.lost_checks();
+  const std::vector<ExitCause> printed =
+      printed_failures(lost.empty() ? std::string_view() : execution.output);
+  for (const std::string& check : lost) {
+    const bool is_visible = std::ranges::count(printed, check, &ExitCause::cause) != 0;
     if (!is_visible || !output.cases.empty() || control_.failures().is_known(name, {"", check}) ||
         follows_server_failure(execution, {"", check}))
       continue;

@@ -77,14 +77,30 @@ Result<ReferencedRun> unshrunk_run(const ReferencedRun& run, const Invocation& c
   return run;
 }
 
+// Repeats a run on demand, and at most once.
+class RepeatedRun {
+ public:
+  explicit RepeatedRun(const ReferencedRun& run)
+      : scenario_(single_run_scenario(run.scenario.scenario, run.seed, {})) {}
+
+  const RunResult& result() {
+    if (!result_) result_ = run_and_confirm(scenario_);
+    return *result_;
+  }
+  RunRecord record() { return record_of(scenario_, result()); }
+
+ private:
+  Scenario scenario_;
+  std::optional<RunResult> result_;
+};
+
 // The programs may have changed since the run was saved, or may be missing from this folder.
-Status check_same_failure(const ReferencedRun& run, const Invocation& call) {
+Status check_same_failure(const ReferencedRun& run, RepeatedRun& repeated, const Invocation& call) {
   if (!run.stored || run.stored->code.empty() || run.stored->sim != sim_version()) return {};
-  const Scenario scenario = single_run_scenario(run.scenario.scenario, run.seed, {});
-  const RunResult result = run_and_confirm(scenario);
-  const RunRecord record = record_of(scenario, result);
-  if (!has_failed(result) || (record.key.code == run.stored->code &&
-                              (run.stored->cause.empty() || record.key.cause == run.stored->cause)))
+  const RunRecord record = repeated.record();
+  if (!has_failed(repeated.result()) ||
+      (record.key.code == run.stored->code &&
+       (run.stored->cause.empty() || record.key.cause == run.stored->cause)))
     return {};
   return Error{
       ExitCode::usage,
@@ -97,13 +113,11 @@ Status check_same_failure(const ReferencedRun& run, const Invocation& call) {
 
 // A run with several kinds of fault may have two bugs with one key. Only shrinking shows which
 // kinds the regression is about.
-bool has_unclear_cause(const ReferencedRun& run) {
+bool has_unclear_cause(const ReferencedRun& run, RepeatedRun& repeated) {
   std::error_code ignored;
   if (!run.stored || std::filesystem::exists(counterexample_path(run), ignored)) return false;
   if (!run.stored->control_overrides.empty()) return true;  // It still lists the omitted faults.
-  const RunResult result =
-      run_and_confirm(single_run_scenario(run.scenario.scenario, run.seed, {}));
-  return effective_kinds(result.faults).size() > 1;
+  return effective_kinds(repeated.result().faults).size() > 1;
 }
 
 ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
@@ -229,11 +243,12 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   ORDEAL_TRY(read_jobs(call, flags));
   std::optional<Scenario> former;
   if (call.has(flag::kRefresh)) former = ORDEAL_TRY(refreshed_regression(run, call));
-  ORDEAL_TRY(check_same_failure(run, call));
+  RepeatedRun repeated(run);
+  ORDEAL_TRY(check_same_failure(run, repeated, call));
   const ReferencedRun found_in = ORDEAL_TRY(unshrunk_run(run, call));
   // A regression must not grow with each refresh. If nothing smaller is found, the run is kept as
   // it is.
-  if (former || has_unclear_cause(run))
+  if (former || has_unclear_cause(run, repeated))
     std::ignore =
         shrink_to_file(run, call.positionals[0], counterexample_path(run), flags, call.env);
   const ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
