@@ -173,6 +173,7 @@ ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.s
 set(benchmark "tests/regressions/run tests/regressions tests/regressions/independent")
 ordeal_test(regressions/protocols nightly sh -c "${benchmark} --parts fixes cost edits")
 ordeal_test(regressions/programs nightly sh -c "! tests/can_trace || ${benchmark} --parts programs")
+ordeal_test(regressions/shrink_variants nightly tests/regressions/shrink_variants)
 set_tests_properties(regressions/protocols regressions/programs PROPERTIES RESOURCE_LOCK ninja)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code

@@ -186,7 +186,8 @@ RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackP
       record.key != key_ || std::ranges::any_of(record.faults, is_foreign) ||
       (needed_.is_masked && recurs_without_faults(record, control(without_faults(candidate)))) ||
       (kind_ == Kind::limit && longest_fault_of(record) > longest_fault_ + kRounding) ||
-      (needs_variant_ && is_shrinkable(control(without_variant(completed(candidate, record))))) ||
+      (needs_variant_ &&
+       is_shrinkable(control(without_variant(with_passable_checks(candidate, record))))) ||
       (needs_faults_ && violates_same_check(control(fault_free_control(candidate)))) ||
       (persists_with_more_time_ && !control(with_more_time(candidate)).has(key_));
   if (has_other_cause) {
@@ -229,7 +230,23 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
   return record;
 }
 
-Scenario FailureCause::completed(Scenario counterexample, const RunRecord& record) const {
+Scenario FailureCause::completed(const Scenario& counterexample, const RunRecord& record) const {
+  Scenario result = with_passable_checks(counterexample, record);
+  const auto failure = std::ranges::find(record.failures, key_, &RunFailure::key);
+  const sim::Duration after_healing =
+      sim::Duration(failure != record.failures.end() ? failure->at_ns : record.simulated_ns) -
+      counterexample.run_time;
+  if (kind_ != Kind::safety || after_healing <= sim::Duration::zero() ||
+      resolved_text(result) == resolved_text(counterexample))
+    return result;
+  const auto fails = [&] { return record_of(result, run_first_seed(result, spec_)).has(key_); };
+  if (fails()) return result;
+  set_recovery_time(result, std::chrono::ceil<std::chrono::seconds>(after_healing));
+  return fails() ? result : counterexample;
+}
+
+Scenario FailureCause::with_passable_checks(Scenario counterexample,
+                                            const RunRecord& record) const {
   if (persists_with_more_time_) return with_more_time(std::move(counterexample));
   if (kind_ != Kind::safety) return counterexample;
   std::vector<Check> kept;

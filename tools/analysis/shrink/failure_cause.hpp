@@ -66,9 +66,12 @@ class FailureCause {
   /// Returns `counterexample`, whose record is `record`, in a form that a correct protocol passes.
   /// A liveness failure gets the longer recovery of its control. A safety failure loses the
   /// liveness checks, for which it may no longer have enough time or randomness.
-  Scenario completed(Scenario counterexample, const RunRecord& record) const;
+  /// Those checks also prolong a run, so if the failure needs that time, the result has a longer
+  /// recovery, or else keeps them.
+  Scenario completed(const Scenario& counterexample, const RunRecord& record) const;
 
  private:
+  Scenario with_passable_checks(Scenario counterexample, const RunRecord& record) const;
   void classify(const RunResult& result);
   void restrict_faults(const RunRecord& failure, std::uint64_t runs_max, sim::StackPool& stacks);
   Scenario with_more_time(Scenario scenario) const;

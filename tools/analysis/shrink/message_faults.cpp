@@ -69,7 +69,8 @@ std::vector<MessageFault> overrides_as_faults(const Scenario& scenario,
       const std::string from = names.of(event.node), to = names.of(event.peer);
       const std::string link = "net/" + from + ">" + to + "/" + type;
       const auto overrides = named.find(link + "/" + std::to_string(++sent[link]));
-      if (overrides == named.end()) return;
+      // A fault cannot name the operator's node.
+      if (overrides == named.end() || from == kOperator || to == kOperator) return;
       const sim::MessageTarget target{type, sim::Target::of_node(from), sim::Target::of_node(to),
                                       1};
       in_flight[index] = {overrides->second, target,

@@ -68,8 +68,8 @@ std::string name_of(const std::string& protocol, const std::string& violation) {
   return name;
 }
 
-// Returns `run` as a regression whose only check is the violated one. Expected results are removed
-// from the script, because they describe the faulty behavior.
+// Returns `run` as a regression whose only check, if possible, is the violated one. Expected
+// results are removed from the script, because they describe the faulty behavior.
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
   Scenario out = run;
   out.expect = {};
@@ -100,6 +100,11 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
     out.checks.front().kind = PropertyCheck{};
     out.checks.front().name = broken.name;
   }
+  // Liveness checks prolong a run, and the failure may need that time.
+  const bool is_late = std::ranges::any_of(failure.failures(), [&](const RunFailure& each) {
+    return each.key == key && sim::Duration(each.at_ns) > run.run_time;
+  });
+  if (is_late && !run_and_confirm(out).has(key)) out.checks = run.checks;
   return out;
 }
 

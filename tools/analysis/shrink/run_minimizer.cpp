@@ -146,7 +146,9 @@ bool RunMinimizer::reset_settings() {
   bool is_simpler = false;
   for (const protocols::SettingSpec& setting : runner_.spec().settings) {
     Scenario reset = scenario_;
-    if (std::exchange(reset.settings[setting.name], setting.default_value) == setting.default_value)
+    if (std::exchange(reset.settings[setting.name], setting.default_value) ==
+            setting.default_value ||
+        !has_valid_settings(reset, runner_.spec()))
       continue;
     const std::optional<ShrinkResult> found = runner_.first({reset});
     if (!found) continue;

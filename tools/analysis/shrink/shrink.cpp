@@ -10,6 +10,7 @@
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
@@ -188,17 +189,29 @@ class Search {
     auto found = runner_.first(starts);
     if (!found) return false;
     if (!best_ && options_.starts_with_original) offer(*found, false);
-    const bool is_locally_minimal = RunMinimizer(runner_, *found).shrink();
-    return offer(*found, is_locally_minimal);
+    bool is_locally_minimal = RunMinimizer(runner_, *found).shrink();
+    // A fault of the original run may name a client that the small scenarios lack.
+    if (found->scenario.clients.count < run_.clients.count && !is_valid(found->scenario)) {
+      found->scenario.clients.count = run_.clients.count;
+      found = runner_.first({found->scenario});
+      is_locally_minimal = found && RunMinimizer(runner_, *found).shrink();
+    }
+    return found && offer(*found, is_locally_minimal);
   }
 
-  // Keeps `result` if it is the best so far. Returns false if it is implausible.
+  // A candidate may run although the loader would reject its file.
+  bool is_valid(const Scenario& candidate) const {
+    return reload_scenario_text(resolved_text(candidate), runner_.spec()).has_value();
+  }
+
+  // Keeps `result` if it is the best so far. Returns false if it is implausible or invalid.
   bool offer(const ShrinkResult& result, bool is_locally_minimal) {
     const auto rank = [](const ShrinkResult& each, bool is_finished) {
       return std::pair(total_size(each), !is_finished);
     };
     if (best_ && rank(*best_, is_locally_minimal_) <= rank(result, is_locally_minimal)) return true;
     if (!runner_.is_plausible(result.scenario)) return false;
+    if (!is_valid(result.scenario) && is_valid(run_)) return false;
     best_ = result;
     is_locally_minimal_ = is_locally_minimal;
     if (options_.on_smaller) options_.on_smaller(*best_);
@@ -322,7 +335,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
                            std::min(limits.runs_max, limits.events_max / (failure.events + 1)) / 4);
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {
-    result.scenario = cause.completed(std::move(result.scenario), result.record);
+    result.scenario = cause.completed(result.scenario, result.record);
     result.scenario.focus = focus_for(result.record, failure.key);
     result.record.seed = result.scenario.seeds.first;
     result.runs = runner.runs();

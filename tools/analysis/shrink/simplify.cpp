@@ -121,8 +121,7 @@ void remove_references(Scenario& scenario, const Names& gone) {
   std::erase_if(scenario.clocks, [&](const auto& clock) { return is_gone(clock.node); });
 }
 
-// Removes the nodes `gone`. Returns false if the protocol rejects the remaining cluster with the
-// settings of the scenario or of one of its versions.
+// Removes the nodes `gone`. Returns false if the protocol rejects the remaining cluster.
 bool remove_nodes(Scenario& scenario, const protocols::ProtocolSpec& spec, Names gone) {
   const auto is_gone = [&](const std::string& name) { return std::ranges::count(gone, name) != 0; };
   std::erase_if(scenario.nodes, is_gone);
@@ -136,12 +135,7 @@ bool remove_nodes(Scenario& scenario, const protocols::ProtocolSpec& spec, Names
     scenario.placements.erase(node);
   }
   remove_references(scenario, gone);
-  const auto may_run = [&](protocols::Settings own) {
-    own.insert(scenario.settings.begin(), scenario.settings.end());
-    return !spec.validate_settings ||
-           spec.validate_settings(own, main_nodes(scenario).size()).empty();
-  };
-  return may_run({}) && std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
+  return has_valid_settings(scenario, spec);
 }
 
 // Returns true if a fault or the network depends on zones or racks.
@@ -249,6 +243,15 @@ class ScenarioSimplifier {
 };
 
 }  // namespace
+
+bool has_valid_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+  const auto may_run = [&](protocols::Settings own) {
+    own.insert(scenario.settings.begin(), scenario.settings.end());
+    return !spec.validate_settings ||
+           spec.validate_settings(own, main_nodes(scenario).size()).empty();
+  };
+  return may_run({}) && std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
+}
 
 Scenario with_at_most_nodes(Scenario scenario, const protocols::ProtocolSpec& spec,
                             std::size_t count) {

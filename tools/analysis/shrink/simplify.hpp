@@ -20,6 +20,10 @@ namespace ordeal::tools {
 std::vector<Scenario> simplifications(const Scenario& scenario,
                                       const protocols::ProtocolSpec& spec);
 
+/// Returns false if the protocol rejects the settings of `scenario`, or of one of its versions, for
+/// a cluster of that size.
+bool has_valid_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec);
+
 /// Returns `scenario` with at most `count` nodes of each kind of machine, as far as the protocol
 /// accepts that. Every node group keeps a node. Faults, steps and clock settings that name a
 /// removed node, zone or rack are removed too.
