@@ -137,6 +137,13 @@ TEST_CASE("errors with a common handler or a common beginning have different key
             .cause == "SIGSEGV in vote");
 }
 
+TEST_CASE("the constant prefix of a general handler does not merge its errors") {
+  CHECK(exit_message_pattern("CRITICAL:root:server crashed with an error: KeyError('a')") ==
+        "server crashed with an KeyError");
+  CHECK(exit_message_pattern("failed to handle request: load user 7: not found") !=
+        exit_message_pattern("failed to handle request: load order 7: not found"));
+}
+
 TEST_CASE("a traceback may be logged as JSON, follow another one, or show a recursion") {
   const auto report = [](const std::vector<std::string>& functions, const std::string& error) {
     std::string text = "Traceback (most recent call last):\n";

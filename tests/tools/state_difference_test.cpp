@@ -21,7 +21,10 @@ TEST_CASE("a difference between twins has a kind that does not depend on the val
   CHECK(kind("ok []", "ok null") == "different text");
   CHECK(kind("ok name=shop f1=1 role=primary", "ok name=shp f1=1 role=replica") ==
         "different text in name,different text in role");
-  CHECK(kind("ok [{id:1},{id:2}]", "ok [{id:1}]") == "missing on the twin");
+  CHECK(kind("ok [{id:1},{id:2}]", "ok [{id:1}]") == "missing on the twin in id");
+  CHECK(kind("ok {a:1,b:2,c:3}", "ok {a:5,b:2}") ==
+        "different number in a,missing on the twin in c");
+  CHECK(kind("ok {a:1,b:2}", "ok null") == "missing on the twin");
 }
 
 }  // namespace ordeal::tools

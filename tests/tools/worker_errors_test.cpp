@@ -27,8 +27,9 @@ TEST_CASE("an uncaught error of a worker is a bug unless it concerns the environ
     CHECK(is_worker_bug(python_report({"<module>", "f"}, error)));
     CHECK(is_worker_bug("Error: retrying\n" + python_report({"_bootstrap", "f"}, "KeyError: 1")));
   }
-  for (const char* error : {"BrokenPipeError", "OSError", "RuntimeError: no leader", "EOFError",
-                            "KeyboardInterrupt", "PermissionError: unknown user"})
+  for (const char* error :
+       {"BrokenPipeError", "OSError", "RuntimeError: no leader", "EOFError", "KeyboardInterrupt",
+        "ValueError: negative amount", "PermissionError: unknown user"})
     CHECK_FALSE(is_worker_bug(python_report({"<module>", "f"}, error)));
   CHECK_FALSE(is_worker_bug(python_report({"<module>"}, "ValueError: ''", "int(link.read())")));
   CHECK_FALSE(is_worker_bug(python_report({"<module>", "_decode"}, "ValueError: bad input")));

@@ -2190,3 +2190,67 @@ silent_program_in_script_that_prints_results:
     banner.sh: exit 1
   known: [{cause: '*banner*'}]
   expect: not pass
+
+two_checks_share_known_exit:
+  source: a tester
+  command: sh test.sh
+  files:
+    test.sh: &checks_with_symbols |
+      . ./shop.sh
+      status=0
+      check() { if [ "$2" = "$3" ]; then echo "✓ $1"; else echo "✗ $1"; status=1; fi; }
+      check banner $banner Welcome
+      check total $total 10
+      [ $status = 0 ] || echo "✗ some tests failed"
+      exit $status
+    shop.sh: banner=Welcom total=9
+  known: [{cause: exit 1}]
+  expect: not pass
+
+one_check_has_known_exit:
+  source: a tester
+  command: sh test.sh
+  files:
+    test.sh: *checks_with_symbols
+    shop.sh: banner=Welcom total=10
+  known: [{cause: exit 1}]
+  expect: pass
+
+known_lines_after_symbol_and_timestamp:
+  source: a tester
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "❌ FAIL: banner"
+      echo "2026-01-01T00:00:01Z FAIL: version"
+      echo "FAIL - total"
+      exit 1
+  known: [{cause: FAIL banner}, {cause: FAIL version}, {cause: FAIL total}]
+  expect: pass
+
+summaries_after_symbols:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "FAIL: banner"
+      echo "❌ FAILED: 1"
+      exit 1
+  known: [{cause: FAIL banner}]
+  expect: pass
+
+closing_line_beside_known_exit:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: echo "✗ banner"; echo "Shop test FAILED"; exit 1
+  known: [{cause: exit 1}]
+  expect: pass
+
+check_named_like_summary_beside_known_exit:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: echo "✗ banner"; echo "✗ query results are sorted"; exit 1
+  known: [{cause: exit 1}]
+  expect: not pass

@@ -17,7 +17,8 @@ bool is_hash(const std::string& text) {
 }
 
 bool is_refusal(const std::string& text) {
-  static const LogPattern pairs("[^ ,]+=[^ ,]*"),
+  static const LogPattern pairs(
+      "[^ ,]+=[^ ,]*|[a-z_]+[\"']?: *([0-9]+ *($|[,}\n])|null|false|\"\"|\\[])"),
       refusal(
           "^[[:space:]]*<(!doctype|html)|^([^\n]*[^a-z_\n])?(unauthori[sz]ed|forbidden|denied|"
           "not found|error|refused|failed|invalid|required|wrong|usage|cannot|could not|unable|"
@@ -144,8 +145,9 @@ void ReplicaStates::read_initial_state() {
 }
 
 // A command that cannot see the data prints the same before and after the workload. So does a sound
-// one if the data is only read, or describes the membership, but its output then shows that data.
+// one if there are no clients, and tests only read or clean up, but its output then shows data.
 std::optional<std::string> ReplicaStates::blind_spot() const {
+  constexpr const char* kAdvice = "; let it print data that the workload writes";
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
     const std::set<sim::NodeId>& peers = readings()[i].peers;
     for (const sim::Node* other : nodes_) {
@@ -160,6 +162,8 @@ std::optional<std::string> ReplicaStates::blind_spot() const {
   if (initial_->is_success() && initial_->text != last.text) return std::nullopt;
   const std::vector<std::string> outputs = readable_outputs(last);
   const bool is_unchanged = initial_->is_success() && !initial_->is_late;
+  if (is_unchanged && !control_->deployment().client.command.empty())
+    return "prints the same before and after the workload: " + quoted_line(last.text) + kAdvice;
   const bool is_blind = is_unchanged
                             ? outputs.empty() || std::ranges::any_of(outputs, lacks_data)
                             : std::ranges::any_of(outputs, is_refusal) ||
@@ -167,7 +171,7 @@ std::optional<std::string> ReplicaStates::blind_spot() const {
   if (!is_blind) return std::nullopt;
   return std::string("shows no data") +
          (is_unchanged ? ", and no effect of the workload: " : ": ") + quoted_line(last.text) +
-         "; let it print data that the workload writes";
+         kAdvice;
 }
 
 std::optional<protocols::Warning> ReplicaStates::doubt() const {

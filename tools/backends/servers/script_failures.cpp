@@ -1,9 +1,11 @@
 #include "tools/backends/servers/script_failures.hpp"
 
 #include <algorithm>
+#include <array>
 #include <climits>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "tools/backends/servers/test_commands.hpp"
@@ -101,24 +103,29 @@ ExitCause failed_check(const std::string& line) {
   return failed_step(words.insert(head.match(words).value_or(words).size(), names));
 }
 
-// Returns true if a summary after the last `FAIL:` line counts more failures than there are lines.
-bool has_unnamed_check(const std::vector<std::string>& lines) {
+// Returns the number of failures that a summary after the last `FAIL:` line counts.
+std::uint64_t counted_failures(const std::vector<std::string>& lines) {
   static const LogPattern total(
       "(^ *|[,:=(/|] *)([0-9]+) ((check|test)(s|\\(s\\))? )?(failed|failures)|"
       "(^|[ ,])([Ff]ail(ed|ures)|FAILED)( (check|test)s)? *[:=] *([0-9]+) *($|[,/|])");
   static const LogPattern summary(
       "[Pp]ass|PASS|[Oo][Kk]|[Tt]otal|[Cc]heck|[Tt]est|^[^a-z]*[FfA-Z]ail[a-z]*[^a-z]*$");
-  std::uint64_t named = 0, counted = 0;
+  std::uint64_t counted = 0;
   for (const std::string& line : lines) {
     if (is_failed_check(line)) {
-      ++named;
       counted = 0;
     } else if (const auto parts = total.groups(without_colors(line));
                !parts.empty() && summary.match(line)) {
       counted = std::strtoull((parts[2] + parts[12]).c_str(), nullptr, 10);
     }
   }
-  return named > 0 && counted > named;
+  return counted;
+}
+
+// Returns true if that summary counts more failures than there are lines.
+bool has_unnamed_check(const std::vector<std::string>& lines) {
+  const auto named = std::ranges::count_if(lines, is_failed_check);
+  return named > 0 && std::cmp_greater(counted_failures(lines), named);
 }
 
 // Returns an empty string if the `arguments` of make name no goal.
@@ -148,8 +155,11 @@ std::string MakeFolders::take(const std::string& line) {
 
 // The summary of Automake has a line "# FAIL: 0", and Go prints "--- FAIL: " for a test.
 bool is_failed_check(const std::string& line) {
-  static const LogPattern check("^( *|.*(\\.\\.\\.|]) *)(FAIL(ED)?: |\\[FAIL(ED)?] )");
-  static const LogPattern total("(^ *|] *)FAIL(ED)?: +[0-9]+ *$|FAIL(ED)?: +0 *$");
+  static const LogPattern check(
+      "^( *|.*(\\.\\.\\.|]) *| *[^ -~]+ *|[-0-9T ]*[0-9]:[0-9][-0-9Z:.,+]* +)"
+      "(FAIL(ED)?(:| -) |\\[FAIL(ED)?] )");
+  static const LogPattern total(
+      "(^[^A-Za-z.]*|[]Z] *)FAIL(ED)?(:| -) +[0-9]+ *$|FAIL(ED)?(:| -) +0 *$");
   if (line.find("FAIL") == line.npos) return false;
   const std::string text = without_colors(line);
   return check.match(text) && !total.match(text);
@@ -174,6 +184,23 @@ std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders fol
     }
   }
   return causes;
+}
+
+// A closing line such as "Smoke test FAILED" has another form than the checks, or names no check.
+bool has_several_failed_checks(const std::vector<std::string>& lines) {
+  static const LogPattern prefix("^ *(✗|✘|✖|✕|❌|not ok|FAIL(ED)?) "),
+      suffix("[^ ] +\\[?FAIL(ED)?($|[]:])"),
+      summary(
+          "^[^a-z]*((some|all|one or more|smoke|integration) "
+          ")?(tests?|checks?|suite|result|overall)"
+          "(\\(s\\))?:? fail|[0-9] +((test|check)[^ ]* )?fail|^[^a-z]*fail(ed)?[^a-z]*$");
+  std::array<std::set<std::string>, 2> checks;
+  for (const std::string& line : lines) {
+    const bool has_prefix = prefix.match(line).has_value();
+    if ((has_prefix || suffix.match(line)) && !summary.match(lower_case(line)))
+      checks[has_prefix ? 0 : 1].insert(message_pattern(line, kCheckWordsMax));
+  }
+  return checks[0].size() > 1 || checks[1].size() > 1 || counted_failures(lines) > 1;
 }
 
 bool is_idle_make(const std::vector<std::string>& lines) {

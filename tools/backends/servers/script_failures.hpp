@@ -46,6 +46,10 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
 /// other targets may not have run.
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output);
 
+/// Returns true if `lines` report more than one failed check in any usual form, such as "✗ money",
+/// "money: FAILED" or "2 failed".
+bool has_several_failed_checks(const std::vector<std::string>& lines);
+
 /// Returns true if `lines` are all the output of a `make` that has had nothing to do.
 bool is_idle_make(const std::vector<std::string>& lines);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -69,6 +70,10 @@ std::string difference_kind(const std::string& original, const std::string& twin
 }
 
 struct ResponseFields {
+  std::string value_of(const std::string& name) const {
+    return values.contains(name) ? values.at(name) : "";
+  }
+
   std::vector<std::string> names;  // In order, with N for their numbers.
   std::map<std::string, std::string>
       values;  // The text up to the next name; "" precedes the first.
@@ -98,14 +103,22 @@ std::vector<std::string> difference_kinds(const std::string& original, const std
   if (original.starts_with("fail")) return {"failure on the original"};
   if (twin.starts_with("fail")) return {"failure on the twin"};
   const ResponseFields expected = fields_of(original), actual = fields_of(twin);
+  const bool has_same_names = expected.names == actual.names;
+  std::set<std::string> names = {""};
+  for (const ResponseFields* each : {&expected, &actual})
+    names.insert(each->names.begin(), each->names.end());
   std::vector<std::string> kinds;
-  for (const auto& [name, value] : expected.values) {
-    if (expected.names != actual.names) break;
-    if (value != actual.values.at(name))
-      kinds.push_back(difference_kind(value, actual.values.at(name)) +
-                      (name.empty() ? "" : " in " + name));
+  for (const std::string& name : names) {
+    const std::string first = expected.value_of(name), second = actual.value_of(name);
+    // The punctuation after a value depends on the next field.
+    if (has_same_names ? first == second : values_of(first) == values_of(second)) continue;
+    kinds.push_back(difference_kind(first, second) + (name.empty() ? "" : " in " + name));
   }
-  return kinds.empty() ? std::vector{difference_kind(original, twin)} : kinds;
+  // If many names differ, they are probably data, such as the keys of a map.
+  constexpr std::size_t kFieldsMax = 8;
+  const bool are_comparable = has_same_names || (!expected.names.empty() && !actual.names.empty() &&
+                                                 kinds.size() <= kFieldsMax);
+  return kinds.empty() || !are_comparable ? std::vector{difference_kind(original, twin)} : kinds;
 }
 
 std::vector<std::string> state_difference(const std::string& before, const std::string& after) {

@@ -13,8 +13,8 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 /// Returns the kind of difference between two unequal responses, such as "ok 7" or "fail busy":
 /// "failure on the twin", "missing on the twin", the same for the original, "different order",
 /// "different number" or "different text". Values such as `nil` and `null` count as missing.
-/// If both have the same named fields, as in JSON or "role=primary", returns a kind for each field
-/// that differs: "different text in role".
+/// If both have named fields, as in JSON or "role=primary", returns a kind for each field that
+/// differs or that one of them lacks: "different text in role".
 std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin);
 
 inline constexpr std::size_t kErrorMessageBytesMax = 1000;

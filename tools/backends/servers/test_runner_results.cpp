@@ -198,6 +198,12 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         " ended before its runner had shown whether other tests failed; skip the test that hangs "
         "or crashes, give it a timeout in the runner, or choose a reporter that prints each test "
         "as it ends");
+  } else if (has_steps && output.cases.empty() && output.masked_causes.empty() &&
+             std::ranges::none_of(output.script_causes, &ExitCause::is_step) &&
+             has_several_failed_checks(output.lines)) {
+    withhold(
+        " has several failed checks, which its known failure cannot tell apart; begin the line "
+        "of each with `FAIL: `");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              (!output.script_causes.empty() || execution.steps->has_timed_out())) {
     const std::optional<std::string>& check = execution.steps->silent_check();

@@ -38,6 +38,13 @@ bool has_data(const std::string& response) {
   return !empty.match(response) && !is_unknown_request(response);
 }
 
+// A client may print the status and the body of an HTTP response, so that errors are compared too.
+bool is_error_response(const std::string& response) {
+  static const LogPattern status("^ok ((40[0-5]|50[0-4]) [^0-9]|40[0135]$)");
+  return status.match(response) || is_unknown_request(response) ||
+         is_error_message(response.substr(response.find(' ') + 1));
+}
+
 std::string timed_line(sim::Time time, const std::string& text) {
   return instant_text(time) + "  " + text;
 }
@@ -171,7 +178,7 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
   if (!have_failed && original != twin) report_difference(original, twin);
   if (is_guarded() && std::ranges::all_of(outcomes, &protocols::Outcome::is_served) &&
-      !is_unknown_request(original) &&
+      !is_error_response(original) &&
       FailurePattern{.subject = state_.failures().guarded.subject}.matches(
           {.subject = shape_of_command(pending_->command)}))
     guarded_compared_at_ = pending_->time;

@@ -39,7 +39,16 @@ std::string exit_message_pattern(std::string_view output) {
       output.substr(last + 1).starts_with("while handling {"))
     output = output.substr(0, last);
   const std::string line = last_line(output);
-  return routine.match(line) ? "" : message_pattern(line);
+  if (routine.match(line)) return "";
+  // A general handler has a constant prefix, which the type of an exception may follow. In Go, each
+  // caller adds a clause.
+  static const LogPattern type(": ([A-Z][A-Za-z]+(Error|Exception))\\("),
+      inner_clause(
+          "^.*[a-z]: ([a-z]+ [a-z]+)( [^:]*)?: (not found|no such [a-z]+|already exists)$");
+  const std::string words = message_pattern(line);
+  const std::string detail = type.match(line).value_or(inner_clause.match(line).value_or(""));
+  if (words.find(detail) != words.npos) return words;
+  return words.empty() ? detail : words + ' ' + detail;
 }
 
 std::string message_pattern(const std::string& line, std::size_t words_max) {

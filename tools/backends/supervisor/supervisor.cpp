@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <ranges>
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -10,6 +11,7 @@
 #include "tools/backends/supervisor/traceback.hpp"
 #include "tools/backends/supervisor/worker_errors.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -120,7 +122,7 @@ bool Supervisor::set_ready() {
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
   if (!state_.first_ready) state_.first_ready = state_.last_ready;
-  for (const auto& [arguments, bug] : std::exchange(early_bugs_, {}))
+  for (const auto& [command, bug] : std::exchange(early_bugs_, {}))
     report_child(bug.first, bug.second);
   return true;
 }
@@ -166,7 +168,8 @@ void Supervisor::on_main_exit(ExitStatus status) {
   const bool may_be_daemon = has_orphans && status.is_success();
   const std::string event = "ended with " + status.text();
   bool restarts = options_.restart && (options_.restarts_after_success || !status.is_success());
-  if (state_.is_shutting_down && !status.is_crash()) {
+  const std::string_view output = last_output_.recent_text(node_.kernel().now());
+  if (state_.is_shutting_down && !status.is_crash() && !has_exited_by_bug(status, output)) {
     options_.log(event);
   } else if (is_excused_by_disk(status, options_.restart.has_value())) {
     ++supervision_.disk_error_exits;
@@ -185,8 +188,7 @@ void Supervisor::on_main_exit(ExitStatus status) {
     state_.has_failed = true;
     ProcessFailure failure{event, {}, status};
     if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
-    state_.is_failure_known =
-        fail(std::move(failure), status, last_output_.recent_text(node_.kernel().now()));
+    state_.is_failure_known = fail(std::move(failure), status, output);
     if (state_.is_failure_known) {
       restarts = ++known_failures_ < kKnownFailuresMax;
       state_.has_failed = !restarts;
@@ -207,21 +209,38 @@ ExitStatus Supervisor::without_handler(ExitStatus status) {
   return is_orderly ? status : ExitStatus{0, signal};
 }
 
-// A shell script may run anything. Another launcher may repeat a probe until that succeeds, so an
-// error during the start counts only if its command has not succeeded when the server is ready.
+bool Supervisor::has_exited_by_bug(ExitStatus status, std::string_view output) const {
+  const bool is_starting = state_.unready_since && !state_.is_rechecked;
+  return status.code != 0 && !options_.restart &&
+         ends_with_bug(output, std::bind_front(&sim::process::Host::read_file, host_), is_starting);
+}
+
+// A launcher may repeat a probe until that succeeds, so an error during the start counts only if
+// its command has not succeeded when the server is ready. A shell may run anything, so its children
+// count only if they have run in the background since the start, and if the script goes on.
 void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
+  const sim::Time now = node_.kernel().now();
   const auto output = process_output_.extract(child.id);
-  const std::string_view text = output ? output.mapped().recent_text(node_.kernel().now()) : "";
-  const bool has_bug = child.status.code != 0 && !options_.restart && !state_.is_shutting_down &&
-                       !is_shell_utility(child.parent_name) && !child.was_terminated &&
-                       ends_with_bug(text, std::bind_front(&sim::process::Host::read_file, host_));
-  if (child.status.is_success()) early_bugs_.erase(child.program.arguments);
-  if (has_bug && state_.unready_since && !state_.is_rechecked) {
-    early_bugs_[child.program.arguments] = {child.status, std::string(text)};
-    return crash_.reset();
+  if (child.status.is_crash()) return report_child(child.status, last_output_.recent_text(now));
+  crash_.reset();
+  // A fork has the arguments of its parent.
+  const std::string command = joined(child.program.arguments | std::views::take(3), " ");
+  const auto parent = host_->find_process(child.parent);
+  if (child.status.is_success() && parent && parent->arguments != child.program.arguments)
+    early_bugs_.erase(command);
+  const std::string text(output ? output.mapped().recent_text(now) : "");
+  if (state_.is_shutting_down || child.was_terminated || !has_exited_by_bug(child.status, text))
+    return;
+  const bool is_starting = state_.unready_since && !state_.is_rechecked;
+  if (!is_shell_utility(child.parent_name)) {
+    if (!is_starting) return report_child(child.status, text);
+    early_bugs_[command] = {child.status, text};
+  } else if (!is_starting && child.ports.empty() &&
+             now - (child.ended - child.started) <= state_.last_ready) {
+    node_.after(kExcuseStep, [this, job = job_, status = child.status, text] {
+      if (host_->is_running(job) && !state_.is_shutting_down) report_child(status, text);
+    });
   }
-  if (!child.status.is_crash() && !has_bug) return crash_.reset();
-  report_child(child.status, has_bug ? text : last_output_.recent_text(node_.kernel().now()));
 }
 
 void Supervisor::report_child(ExitStatus status, std::string_view output) {
@@ -287,6 +306,7 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_vie
 
 void Supervisor::shut_down(sim::process::Host& host, int signal) {
   state_.is_shutting_down = true;
+  last_output_ = {};  // The program has survived its earlier errors.
   host_ = &host;
   if (host.is_running(job_)) {
     host.send_signal(job_, signal);

@@ -11,6 +11,7 @@
 //   | a disk error within 5 s  | yes       | no           | if it is expected | no          |
 //
 //   An abort is expected of a child, because that is how PostgreSQL's give up, and with `restart`.
+//   A shutdown does not excuse an exit after a bug; see ends_with_bug().
 // - After a known failure, the program starts again, unless it has kept failing during its start.
 
 #include <functional>
@@ -92,6 +93,7 @@ class Supervisor {
   void on_main_exit(sim::process::ExitStatus status);
   void count_exit(sim::process::ExitStatus status, sim::Duration uptime);
   void on_child_exit(const sim::process::ChildExit& child);
+  bool has_exited_by_bug(sim::process::ExitStatus status, std::string_view output) const;
   void report_child(sim::process::ExitStatus status, std::string_view output);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
@@ -109,8 +111,9 @@ class Supervisor {
   sim::Time launched_at_{};
   RecentOutput last_output_;
   std::map<int, RecentOutput> process_output_;  // By process.
-  // The status and the output of the children that have failed during the start, by command line.
-  std::map<std::vector<std::string>, std::pair<sim::process::ExitStatus, std::string>> early_bugs_;
+  // The status and the output of the children that have failed during the start, by the beginning
+  // of their command lines.
+  std::map<std::string, std::pair<sim::process::ExitStatus, std::string>> early_bugs_;
   std::optional<sim::process::CrashedThread> crash_;  // Set until the exit is reported.
   bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;

@@ -18,7 +18,7 @@ struct WorkerPatterns {
       "send on closed|concurrent map)"};
   LogPattern ruby_class{"^[^ ]+:in .*\\(([A-Za-z:]+)\\)$"};
   LogPattern programming_error{
-      "^(Assertion|Attribute|Import|Index|Key|ModuleNotFound|Name|NoMethod|Range|Recursion|"
+      "^(Assertion|Attribute|Import|Index|Key|Name|NoMethod|Range|Recursion|"
       "Reference|StackOverflow|SystemStack|Type|UnboundLocal|ZeroDivision)Error$|^(Arithmetic|"
       "ClassCast|"
       "ConcurrentModification|[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$"};
@@ -29,7 +29,9 @@ struct WorkerPatterns {
       "errno|os error|(^|[^a-z])eof|end of|connect|e(pipe|nospc|io[^a-z]|addr)|broken ?pipe|"
       "socket|network|peer|host|http|unreach|refused|reset|closed|hang ?up|truncated|short read|"
       "incomplete|time[d ]*out|deadline|unavailable|busy|locked|in use|leader|quorum|retr(y|ies)|"
-      "no space|disk|i/o|interrupt|signal|cancel|shut ?down|reload"};
+      "no space|disk|i/o|interrupt|signal|sig(term|int|quit|hup)|stopp|cancel|shut ?down|reload"};
+  LogPattern rejected_input{
+      "valueerror|argument|invalid|validation|malformed|reject(ed)? |pars(e|ing)|denied"};
   LogPattern general_handler{"except *( (Base)?Exception[^\n]*)?\n"};
   // The innermost frame is also the program's own if a built-in function rejects some input.
   LogPattern python_raise{"(^|[ :;])raise "}, ruby_conversion{"in .(Integer|Float)'"};
@@ -82,7 +84,7 @@ bool is_uncaught(const Traceback& traceback, const std::string& handlers, const 
          worker_patterns().ruby_class.match(traceback.heading);
 }
 
-// An error may wrap one of the environment, which then has a line of its own.
+// The environment includes the input. An error may wrap another, which then has a line of its own.
 bool concerns_environment(const Traceback& traceback, const std::string& text) {
   std::string errors = traceback.heading.substr(traceback.heading.find("': ") + 1);
   for (const std::string& line : split_at(text, '\n')) {
@@ -90,12 +92,14 @@ bool concerns_environment(const Traceback& traceback, const std::string& text) {
         worker_patterns().ruby_class.match(line))
       errors += '\n' + line.substr(line.find("': ") + 1);
   }
-  return worker_patterns().environment.match(lower_case(errors)).has_value();
+  errors = lower_case(errors);
+  return worker_patterns().environment.match(errors) ||
+         worker_patterns().rejected_input.match(errors);
 }
 
 }  // namespace
 
-bool ends_with_bug(std::string_view output, const FileReader& read_source) {
+bool ends_with_bug(std::string_view output, const FileReader& read_source, bool is_starting) {
   const WorkerPatterns& patterns = worker_patterns();
   const std::string text = without_ignored_exceptions(with_logged_traceback(output));
   if (patterns.sanitizer.match(text) || patterns.undefined_behavior.match(last_line(text)))
@@ -121,7 +125,8 @@ bool ends_with_bug(std::string_view output, const FileReader& read_source) {
   const bool is_raised = traceback.is_python
                              ? patterns.python_raise.match(innermost.source).has_value()
                              : !patterns.ruby_conversion.match(traceback.heading);
-  return is_fatal && is_from_own_code && is_raised && !concerns_environment(traceback, text);
+  return !is_starting && is_fatal && is_from_own_code && is_raised &&
+         !concerns_environment(traceback, text);
 }
 
 }  // namespace ordeal::tools

@@ -13,6 +13,8 @@ namespace ordeal::tools {
 /// - an error that only a bug explains, such as TypeError, unless a handler expected that type; or
 /// - another error that the program's own code has raised, that at most a general handler has
 ///   caught, and that does not concern the environment.
-bool ends_with_bug(std::string_view output, const FileReader& read_source);
+/// The last does not count if the server `is_starting`, because its dependencies may not be ready.
+bool ends_with_bug(std::string_view output, const FileReader& read_source,
+                   bool is_starting = false);
 
 }  // namespace ordeal::tools

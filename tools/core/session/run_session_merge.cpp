@@ -2,6 +2,7 @@
 // complete.
 
 #include <algorithm>
+#include <ranges>
 
 #include "sim/core/loaded_objects.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -38,9 +39,11 @@ std::vector<std::filesystem::path> own_code_files(const Environment& env) {
   return files;
 }
 
-// Returns the seeds of `source` with a failure that is not in `known`.
+// Returns the seeds of `source` with a failure that is not in `known`. An entry with `needs` does
+// not count, because only another run shows whether it applies.
 std::vector<std::uint64_t> failed_seeds(const ShardResults::Source& source,
-                                        const std::vector<KnownFailure>& known) {
+                                        std::vector<KnownFailure> known) {
+  std::erase_if(known, [](const KnownFailure& each) { return !each.needs.empty(); });
   std::vector<std::uint64_t> seeds;
   for (const auto& [seed, keys] : source.failures) {
     if (!std::ranges::all_of(keys, [&](const FailureKey& key) { return is_known(known, key); }))
@@ -106,7 +109,7 @@ void RunSession::check_omitted_failures(const ValidatedScenario& validated) {
   const SeedRange range = flags_.seeds_for(validated.scenario).range;
   for (const auto& [origin, source] : shard_results_.sources()) {
     if (origin.scenario_hash != origin_of(validated.scenario).scenario_hash) continue;
-    for (const std::uint64_t seed : failed_seeds(source, validated.scenario.known_failures)) {
+    for (const std::uint64_t seed : std::views::keys(source.failures)) {
       if (seed >= range.first && seed <= range.last) continue;
       return report_unchecked(
           validated.file, "--results has a failure of " + validated.scenario.name + " in seed " +
@@ -127,7 +130,8 @@ void RunSession::check_unused_failures(const std::vector<ValidatedScenario>& sce
     });
     std::vector<KnownFailure> known;
     for (const ValidatedScenario& each : scenarios) {
-      if (each.scenario.name == source.scenario) known = each.scenario.known_failures;
+      if (each.scenario.name == source.scenario && !each.scenario.guards)
+        known = each.scenario.known_failures;
     }
     const std::size_t count = failed_seeds(source, known).size();
     if (is_covered || count == 0) continue;
