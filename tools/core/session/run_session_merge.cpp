@@ -2,7 +2,6 @@
 // complete.
 
 #include <algorithm>
-#include <ranges>
 
 #include "sim/core/loaded_objects.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -109,7 +108,7 @@ void RunSession::check_omitted_failures(const ValidatedScenario& validated) {
   const SeedRange range = flags_.seeds_for(validated.scenario).range;
   for (const auto& [origin, source] : shard_results_.sources()) {
     if (origin.scenario_hash != origin_of(validated.scenario).scenario_hash) continue;
-    for (const std::uint64_t seed : std::views::keys(source.failures)) {
+    for (const auto& [seed, failure] : source.failures) {
       if (seed >= range.first && seed <= range.last) continue;
       return report_unchecked(
           validated.file, "--results has a failure of " + validated.scenario.name + " in seed " +
