@@ -232,15 +232,11 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
 
 Scenario FailureCause::completed(const Scenario& counterexample, const RunRecord& record) const {
   Scenario result = with_passable_checks(counterexample, record);
-  const auto failure = std::ranges::find(record.failures, key_, &RunFailure::key);
-  const sim::Duration after_healing =
-      sim::Duration(failure != record.failures.end() ? failure->at_ns : record.simulated_ns) -
-      counterexample.run_time;
-  if (kind_ != Kind::safety || after_healing <= sim::Duration::zero() ||
-      resolved_text(result) == resolved_text(counterexample))
-    return result;
   const auto fails = [&] { return record_of(result, run_first_seed(result, spec_)).has(key_); };
-  if (fails()) return result;
+  const sim::Duration after_healing = sim::Duration(record.simulated_ns) - counterexample.run_time;
+  if (kind_ != Kind::safety || after_healing <= counterexample.recovery_time ||
+      resolved_text(result) == resolved_text(counterexample) || fails())
+    return result;
   set_recovery_time(result, std::chrono::ceil<std::chrono::seconds>(after_healing));
   return fails() ? result : counterexample;
 }

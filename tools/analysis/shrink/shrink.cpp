@@ -335,6 +335,9 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
                            std::min(limits.runs_max, limits.events_max / (failure.events + 1)) / 4);
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {
+    // A smaller run may offer fewer choices. It ignores such an override, but `sim run` rejects it.
+    for (const sim::BadOverride& bad : std::exchange(result.record.bad_overrides, {}))
+      result.scenario.overrides.erase(bad.name);
     result.scenario = cause.completed(result.scenario, result.record);
     result.scenario.focus = focus_for(result.record, failure.key);
     result.record.seed = result.scenario.seeds.first;
