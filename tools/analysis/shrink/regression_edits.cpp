@@ -49,12 +49,12 @@ bool fails_ci(const RegressionResult& result) {
   return has_recurred(result) || is_obstructed(result);
 }
 
-// Returns true for the keys that say how to observe or operate the servers. A run without
-// faults does not fully exercise them.
+// Returns true for the keys that say how, and how long, to observe or operate the servers. A run
+// without faults does not fully exercise them.
 bool is_operator_key(const std::string& key) {
-  if (contains(
-          Keys{"tests.first", "tests.once", "tests.parallel", "tests.finally", "clients.command"},
-          key))
+  if (contains(Keys{"tests.first", "tests.once", "tests.parallel", "tests.finally",
+                    "clients.command", kRunTimeKey, kRecoveryTimeKey},
+               key))
     return true;
   const std::size_t field = key.find('.', key.find('.') + 1) + 1;
   return key.starts_with("nodes.") &&
@@ -266,7 +266,8 @@ class EditedReplay {
     } else if (uses_whole_source_) {
       result_.can_adopt = !edits_.keys().empty();
     } else if (result_.regression_status != RegressionStatus::fixed) {
-      result_.can_adopt |= contains(edits_.keys(), kCommandsKey);
+      for (const char* key : {kCommandsKey, kRunTimeKey, kRecoveryTimeKey})
+        result_.can_adopt |= contains(edits_.keys(), key);
     }
     const std::string outdated = "the regression's copy of the scenario is out of date; ";
     if (uses_whole_source_)

@@ -29,6 +29,13 @@ void update_fixed_settings(const Scenario& source, const std::vector<std::string
   }
 }
 
+// Returns true if `key` is a phase that is longer in `source` than in `copy`. A fix may need that.
+bool is_longer_phase(const std::string& key, const Scenario& source, const Scenario& copy) {
+  if (key == kRunTimeKey) return source.run_time > copy.run_time;
+  return key == kRecoveryTimeKey && std::pair(longest_recovery(source), source.recovery_time) >
+                                        std::pair(longest_recovery(copy), copy.recovery_time);
+}
+
 // Reloading loses the source locations, so the unaffected sections are copied.
 std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
                                   std::vector<std::string> keys, const Renaming& groups) {
@@ -294,7 +301,8 @@ void SourceEdits::remove_current_keys() {
   if (original_or_saved(regression_).workload.kind != source_.workload.kind)
     outdated.erase(kCommandsKey);
   std::erase_if(keys_, [&](const std::string& key) {
-    return !outdated.contains(key) || !is_system_key(key);
+    return !outdated.contains(key) ||
+           !(is_system_key(key) || is_longer_phase(key, source_, original_or_saved(regression_)));
   });
 }
 
@@ -321,7 +329,11 @@ std::optional<Scenario> SourceEdits::with_moved_programs() const {
 
 std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {
   const Renaming groups = keys.empty() ? Renaming() : renamed_groups_;
-  std::optional<Scenario> result = copy_keys(regression_, source_, keys, groups);
+  std::vector<std::string> saved_keys = keys;  // The shrinker has chosen the length of that run.
+  std::erase(saved_keys, kRunTimeKey);
+  if (!is_longer_phase(kRecoveryTimeKey, source_, regression_))
+    std::erase(saved_keys, kRecoveryTimeKey);
+  std::optional<Scenario> result = copy_keys(regression_, source_, saved_keys, groups);
   if (!result) return std::nullopt;
   if (std::shared_ptr<const Scenario>& original = result->guards->original) {
     const std::optional<Scenario> edited = copy_keys(*original, source_, keys, groups);

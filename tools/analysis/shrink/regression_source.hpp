@@ -43,7 +43,8 @@ class SourceEdits {
 
   const std::string& file() const { return source_.location.file; }
   /// Returns the keys that describe the system and have been added, changed or removed, e.g.
-  /// "nodes.db.env.PORT". A renamed group appears under its new name.
+  /// "nodes.db.env.PORT". A renamed group appears under its new name. Includes the phases of
+  /// `time` that have become longer.
   const std::vector<std::string>& keys() const { return keys_; }
   /// Returns the regression with the programs that the source names now, e.g. "build/server" for
   /// "server", but with its own flags. Returns nullopt if none has moved.

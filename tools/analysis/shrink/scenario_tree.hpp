@@ -20,6 +20,8 @@ using KeyTexts = std::map<std::string, std::string>;
 
 /// The only key of the workload that describes the system: the requests that its programs accept.
 inline constexpr const char* kCommandsKey = "workload.commands";
+inline constexpr const char* kRunTimeKey = "time.run";
+inline constexpr const char* kRecoveryTimeKey = "time.recover";
 
 std::filesystem::path folder_of_file(const Scenario& scenario);
 /// Returns the tree of the resolved scenario, that is, with all defaults.
