@@ -120,6 +120,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
   shown.insert({"SEM340", "SEM341", "SEM440", "SEM441"});  // See compose_test.cpp.
   shown.insert("SEM342");                                  // See applications/errors.md.
   shown.insert("SEM415");                                  // See regressions/search.md.
+  shown.insert("SEM416");                                  // See regressions/known_crashes.md.
   CHECK(shown == known);
 }
 

@@ -14,6 +14,7 @@
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/run/verdict.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
 #include "tools/core/sweep/sweep.hpp"
@@ -262,8 +263,12 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   // An entry describes another bug if it names another site, or needs a kind of fault that the
   // saved run lacks.
   const auto is_own = [&](const KnownFailure* known) {
-    return FailurePattern{.site = known->pattern.site}.matches({.site = regression.guards->site}) &&
-           (known->needs.empty() || has_fault_like(regression, known->needs));
+    const RegressionGuard& guards = *regression.guards;
+    const bool is_same_site =
+        known->pattern.source.empty() || guards.site_source.empty()
+            ? FailurePattern{.site = known->pattern.site}.matches({.site = guards.site})
+            : is_same_source(known->pattern.source, guards.site_source);
+    return is_same_site && (known->needs.empty() || has_fault_like(regression, known->needs));
   };
   return !has_left_script && std::ranges::any_of(result.failures(), [&](const RunFailure& failure) {
     const auto entries =

@@ -16,6 +16,7 @@
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/former_names.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -275,6 +276,7 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   }
   const std::optional<StoredRun>& stored = found_in.stored;
   const std::filesystem::path source = stored ? stored->scenario_file : run.scenario.file;
+  regression->guards->site_source = source_of_site(regression->guards->site, source.parent_path());
   record_stated_settings(*regression, found_in.scenario.scenario);
   record_source(*regression, source, former ? source.parent_path().string() : folder,
                 stored ? stored->source_text : "");

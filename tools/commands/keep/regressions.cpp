@@ -25,6 +25,7 @@ std::string run_alone(Scenario scenario) {
   scenario.about.clear();
   scenario.known_failures.clear();
   scenario.guards->site.clear();
+  scenario.guards->site_source.clear();
   scenario.guards->rules = 0;
   scenario.guards->test = {};
   scenario.guards->others.clear();

@@ -108,6 +108,8 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kOutdatedName,
                      "A regression names a message, setting, property, service or the like that no "
                      "longer exists."},
+    ScenarioCodeSpec{kLostSource,
+                     "The code that a pattern of failures quotes under `source` cannot be found."},
     ScenarioCodeSpec{kUnmetPrerequisite,
                      "The setting or variant has no effect under the other settings, the workload "
                      "and the steps."},

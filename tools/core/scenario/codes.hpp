@@ -80,6 +80,7 @@ inline constexpr std::string_view kNodeInNoGroup = "SEM411";
 inline constexpr std::string_view kNoMatchingNode = "SEM412";
 inline constexpr std::string_view kDurationHasNoEffect = "SEM413";
 inline constexpr std::string_view kOutdatedName = "SEM415";
+inline constexpr std::string_view kLostSource = "SEM416";
 inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 inline constexpr std::string_view kMisleadingLoad = "SEM421";
 inline constexpr std::string_view kIgnoredCompose = "SEM440";

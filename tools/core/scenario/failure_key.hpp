@@ -39,6 +39,8 @@ struct FailurePattern {
   std::string subject = {};
   std::string cause = {};
   std::string site = {};
+  /// The code at each location of `site`, from which the loader updates the line numbers.
+  std::vector<std::string> source = {};
 
   bool operator==(const FailurePattern&) const = default;
 

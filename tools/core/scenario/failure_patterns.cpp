@@ -7,6 +7,7 @@
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -26,12 +27,36 @@ KeySet pattern_keys(FailurePattern& pattern) {
           part("check", pattern.check, "the checker, property or test command that detects it"),
           part("subject", pattern.subject, "the node group, test, command or function that fails"),
           part("cause", pattern.cause, "the signal, exit status or assertion"),
-          part("site", pattern.site, "the source location of the rule, crash or assertion")};
+          part("site", pattern.site, "the source location of the rule, crash or assertion"),
+          key("source", texts_codec(pattern.source, {}),
+              "the code at each location of `site`, which then follows edits of the file")};
 }
 
-void read_pattern_map(const Input& in, const KeySet& keys, const FailurePattern& pattern) {
+std::filesystem::path beside_scenario(const ParseContext& context, const std::string& name) {
+  return (std::filesystem::path(context.scenario.location.file).parent_path() / name)
+      .lexically_normal();
+}
+
+// A scenario without a file is a copy of one that was loaded, so its sites are up to date.
+void update_site(const Input& in, FailurePattern& pattern) {
+  const Scenario& scenario = in.context.scenario;
+  std::error_code ignored;
+  if (pattern.source.size() != count_locations(pattern.site)) {
+    in.error(codes::kWrongShape, "\"source\" needs one text for each FILE:LINE in \"site\"",
+             "for example {site: \"db.py:41\", source: [\"assert total == 100\"]}");
+  } else if (std::filesystem::exists(scenario.location.file, ignored)) {
+    const std::string warning =
+        follow_source(pattern, beside_scenario(in.context, scenario.guards ? ".." : "."));
+    if (warning.empty()) return;
+    in.document.warning(codes::kLostSource, in.value.location, warning,
+                        "update the pattern, or remove it if the bug is fixed");
+  }
+}
+
+void read_pattern_map(const Input& in, const KeySet& keys, FailurePattern& pattern) {
   const Fields fields(in.document, in.value, in.subject, keys);
   fields.read(in.context);
+  if (!fields.has_errors() && !pattern.source.empty()) update_site(in, pattern);
   if (fields.has_errors() || !pattern.empty()) return;
   in.error(codes::kWrongShape, "this pattern would match every failure",
            "give at least one of code, check, subject, cause and site");
@@ -71,12 +96,7 @@ void read_known_list(const Input& in) {
   }
 }
 
-std::filesystem::path beside_scenario(const ParseContext& context, const std::string& name) {
-  return (std::filesystem::path(context.scenario.location.file).parent_path() / name)
-      .lexically_normal();
-}
-
-// The file has the section `known_failures` and nothing else.
+// The file has the section `known_failures` and nothing else, or is empty.
 void read_known_file(ParseContext& context, const std::filesystem::path& file,
                      const YamlLocation& named_at) {
   std::ifstream stream(file, std::ios::binary);
@@ -95,7 +115,9 @@ void read_known_file(ParseContext& context, const std::filesystem::path& file,
            {key("known_failures", {Form::any, read_known_list})})
         .read(inner);
   }
-  for (const Diagnostic& diagnostic : document.diagnostics()) context.document.add(diagnostic);
+  for (const Diagnostic& diagnostic : document.diagnostics()) {
+    if (diagnostic.code != codes::kEmpty) context.document.add(diagnostic);
+  }
 }
 
 std::optional<std::string> read_failure_name(ParseContext& context, const Value& value) {

@@ -116,6 +116,7 @@ KeySet guard_keys(Scenario& scenario) {
               .required("guards: {breaks: linearizable}"),
           key("site", as::quoted(as::text(guards.site)),
               "the source location of the failure when it was kept"),
+          key("site_source", texts_codec(guards.site_source, {}), "the code at that location"),
           key("rules", as::count(guards.rules, 0, 1'000'000),
               "the number of rules of the guarded property that a search must evaluate")
               .printed_if(guards.rules != 0),

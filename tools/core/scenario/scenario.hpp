@@ -92,7 +92,8 @@ struct GuardedTest {
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
   FailurePattern breaks;
-  std::string site;  ///< FailureKey::site when the failure was kept
+  std::string site;                      ///< FailureKey::site when the failure was kept
+  std::vector<std::string> site_source;  ///< See FailurePattern::source.
   /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
   std::uint64_t rules = 0;
   GuardedTest test;

@@ -4,9 +4,27 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/streamed_check.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/session/detailed_run.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+// Returns the pattern that is least affected by edits, but covers no other failure among `groups`.
+FailurePattern pattern_for(const FailureGroup& group, const std::vector<FailureGroup>& groups,
+                           const std::filesystem::path& scenario_file) {
+  FailurePattern pattern = FailurePattern::of(group.key);
+  for (const std::string& site : {without_column(group.key.site), group.key.site}) {
+    const auto is_covered = [&](const FailureGroup& other) {
+      return other.key != group.key && pattern.matches(other.key);
+    };
+    if (std::ranges::any_of(groups, is_covered)) pattern.site = site;
+  }
+  pattern.source = source_of_site(pattern.site, scenario_file.parent_path());
+  return pattern;
+}
+
+}  // namespace
 
 void classify_failures(FailureClassifier& classifier, const ValidatedScenario& validated,
                        const RunFlags& flags, const SweepOptions& sweep, RunRecord& record) {
@@ -56,12 +74,7 @@ void report_each_failure(RunSession& session, const ValidatedScenario& validated
     }
     const auto folder =
         run_folder(flags.runs_dir, single_run_scenario(own.scenario, seed, flags.overrides));
-    // Without the site, an entry of `known_failures` would cover the other failure too.
-    const bool needs_site = std::ranges::any_of(groups, [&](const FailureGroup& other) {
-      return other.key != group.key && FailurePattern::of(group.key).matches(other.key);
-    });
-    text += "    " + (needs_site ? FailurePattern::exactly : FailurePattern::of)(group.key).text() +
-            group.needs_text() + '\n' +
+    text += "    " + pattern_for(group, groups, validated.file).text() + group.needs_text() + '\n' +
             command_lines("      ", is_saved ? session.saved_run_command(
                                                    "run", own.scenario.name + '@' +
                                                               folder.filename().string())

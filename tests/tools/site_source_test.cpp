@@ -1,0 +1,51 @@
+#include "tools/core/scenario/site_source.hpp"
+
+#include <doctest/doctest.h>
+
+#include "tests/tools/temporary_project.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns `site` after an edit of db.c from `before` to `after`.
+std::string site_after_edit(const std::string& site, const char* before, const char* after) {
+  const containers_test::TemporaryProject project;
+  project.write("src/db.c", before);
+  FailurePattern pattern{.site = site, .source = source_of_site(site, project.folder())};
+  REQUIRE(pattern.source.size() == count_locations(site));
+  project.write("src/db.c", after);
+  const bool has_warning = !follow_source(pattern, project.folder()).empty();
+  CHECK(has_warning == pattern.site.ends_with(":0"));
+  return pattern.site;
+}
+
+TEST_CASE("a site follows its code through insertions and formatting") {
+  const char* code = "a(1);\nb(1, 'x');\n";
+  CHECK(site_after_edit("db.c:2", code, "\n// b(1, 'x');\na(1);\n  b(1,'x');  // bug\n") ==
+        "db.c:4");
+  CHECK(site_after_edit("db.c:2", code, "b(\n  1,\n  \"x\",\n);\n") == "db.c:1");
+  CHECK(site_after_edit("db.c:1 from db.c:2", code, "\nb(1, 'x');\n\na(1);\n") ==
+        "db.c:4 from db.c:2");
+  CHECK(site_after_edit(without_column("db.c:1:7"), code, "\na(1);\n") == "db.c:2:*");
+  CHECK(site_after_edit("db.c:1:7", code, "\na(1);\n") == "db.c:2:7");
+  CHECK(site_after_edit("db.c:1 [a.b:7]", code, "\na(1);\n") == "db.c:2 [a.b:7]");
+}
+
+TEST_CASE("the source of a site is valid text without comments") {
+  const containers_test::TemporaryProject project;
+  project.write("db.py", "  half = total // 2  # rounds down\nfail('caf\xe9')\n");
+  CHECK(source_of_site("db.py:1", project.folder()) ==
+        std::vector<std::string>{"half = total // 2"});
+  CHECK(source_of_site("db.py:2", project.folder()).empty());
+}
+
+TEST_CASE("a site does not move to similar code") {
+  CHECK(site_after_edit("db.c:1", "x = 1;\nx = 10;\n", "x = 10;\n") == "db.c:0");
+  const char* code = "if (a)\n  abort();\nif (b)\n  abort();\n";
+  CHECK(site_after_edit("db.c:4", code, "if (b)\n  abort();\n") == "db.c:2");
+  CHECK(site_after_edit("db.c:2", code, "if (b)\n  abort();\n") == "db.c:0");
+  CHECK(site_after_edit("db.c:1", "f();\n", "\nf();\nf();\n") == "db.c:0");
+}
+
+}  // namespace
+}  // namespace ordeal::tools
