@@ -47,6 +47,8 @@ struct ExecutedProgram {
   std::string name;  ///< The file name of the executable, or of a script's interpreter.
   std::vector<std::string> arguments = {};
   std::vector<std::string> environment = {};  ///< "NAME=value".
+  /// It has begun with SIGINT ignored, as do the commands that a script runs in the background.
+  bool ignores_interrupt = false;
 };
 
 /// The end of a descendant of a program's first process.
@@ -122,6 +124,8 @@ struct Command {
   /// Likewise, for each attempt to open a TCP connection, and each connection to a Unix socket.
   /// `peer` may be the process's own node.
   std::function<void(NodeId peer)> on_connect = {};
+  /// Likewise, when the first thread of a process has blocked until this one child ended.
+  std::function<void(int child)> on_wait = {};
   std::vector<MaskedResult> masked_results = {};
   /// Called when `masked_results[index]` is about to be passed on, unless it stands for success. It
   /// becomes that value if this returns true. `receiver` is the function that gets it, and `caller`

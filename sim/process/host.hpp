@@ -86,6 +86,9 @@ class Host {
   virtual void write_file(const std::string& path, const std::string& contents) = 0;
   /// Returns the contents of a regular file of at most 64 MiB. Does not affect the run.
   virtual std::optional<std::string> read_file(const std::string& path) const = 0;
+  /// Returns the time since a program last wrote to a file, by the node's wall clock, or nullopt if
+  /// none has used it. Does not affect the run.
+  virtual std::optional<Duration> time_since_write(const std::string& path) = 0;
   /// Returns the entries of a folder, sorted by name, or none if there is no such folder. Does not
   /// affect the run.
   virtual std::vector<ListedFile> list_folder(const std::string& path) const = 0;

@@ -142,6 +142,8 @@ TEST_CASE("the constant prefix of a general handler does not merge its errors") 
         "server crashed with an KeyError");
   CHECK(exit_message_pattern("failed to handle request: load user 7: not found") !=
         exit_message_pattern("failed to handle request: load order 7: not found"));
+  CHECK(exit_message_pattern("cannot apply log entry: user alice: already exists") ==
+        exit_message_pattern("cannot apply log entry: user bob: already exists"));
 }
 
 TEST_CASE("a traceback may be logged as JSON, follow another one, or show a recursion") {

@@ -27,4 +27,16 @@ TEST_CASE("a difference between twins has a kind that does not depend on the val
   CHECK(kind("ok {a:1,b:2}", "ok null") == "missing on the twin");
 }
 
+TEST_CASE("the keys of a map are not a part of the kind of difference") {
+  FieldHistory history;
+  const auto kind = [&](const char* original, const char* twin) {
+    history.add(original);
+    return joined(difference_kinds(original, twin, history), ",");
+  };
+  CHECK(kind(R"(ok {"al":"a3"})", R"(ok {"al":"b3"})") == "different text in al");
+  CHECK(kind(R"(ok {"al":"a3","bo":"7d"})", R"(ok {"al":"a3"})") == "missing on the twin");
+  CHECK(kind(R"(ok {"n":"x","m":{"al":1,"bo":2}})", R"(ok {"n":"y","m":{"al":1,"bo":3}})") ==
+        "different number,different text in n");
+}
+
 }  // namespace ordeal::tools

@@ -19,7 +19,8 @@ std::string python_report(const std::vector<std::string>& functions, const std::
 }
 
 bool is_worker_bug(const std::string& output, const std::string& source = "") {
-  return ends_with_bug(output, [&](const std::string&) { return source; });
+  return ends_with_bug(
+      output, [&](const std::string&) { return source; }, BugScope::raised_errors);
 }
 
 TEST_CASE("an uncaught error of a worker is a bug unless it concerns the environment") {

@@ -167,6 +167,15 @@ class TracedHost final : public Host {
     return contents;
   }
 
+  std::optional<Duration> time_since_write(const std::string& path) override {
+    const Descriptor file = kernel_.sandbox.open(system_.file_system.absolute_path(path), O_PATH);
+    if (!file) return std::nullopt;
+    const struct stat status = status_of(file);
+    Metadata& metadata = system_.file_system.metadata;
+    if (!metadata.has(status.st_dev, status.st_ino)) return std::nullopt;
+    return kernel_.clock.wall() - duration_of(metadata.of(status).modified);
+  }
+
   std::vector<ListedFile> list_folder(const std::string& path) const override {
     const Sandbox& sandbox = kernel_.sandbox;
     const std::filesystem::path absolute = system_.file_system.absolute_path(path);

@@ -110,7 +110,8 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
     for (std::string item; std::getline(file, item, '\0');) items.push_back(item);
     return items;
   };
-  process.program = {binary.filename(), read_list("cmdline"), read_list("environ")};
+  process.program = {binary.filename(), read_list("cmdline"), read_list("environ"),
+                     process.actions[SIGINT].handler == reinterpret_cast<Address>(SIG_IGN)};
   if (const auto& edit = process.job->command.edit_program) {
     const ProgramEdits edits = edit(process.program, process.id);
     edit_initial_stack(thread.tracee, edits.variables, edits.omitted_arguments);

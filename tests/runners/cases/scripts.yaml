@@ -2254,3 +2254,29 @@ check_named_like_summary_beside_known_exit:
     test.sh: echo "✗ banner"; echo "✗ query results are sorted"; exit 1
   known: [{cause: exit 1}]
   expect: not pass
+
+checks_that_differ_in_paths_beside_known_exit:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: echo "✗ GET /users"; echo "✗ GET /orders"; exit 1
+  known: [{cause: exit 1}]
+  expect: not pass
+
+check_of_failover_beside_known_exit:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: echo "✗ banner"; echo "✗ node 2 fails over"; exit 1
+  known: [{cause: exit 1}]
+  expect: not pass
+
+closing_lines_after_known_check:
+  source: a review
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "FAIL: banner"
+      echo "❌ FAILED: 1 of 3 checks"; echo "FAILED - see above"; echo "2026-01-01 00:00:01.123 FAILED: 1"; exit 1
+  known: [{cause: FAIL banner}]
+  expect: pass

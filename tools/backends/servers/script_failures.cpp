@@ -159,7 +159,9 @@ bool is_failed_check(const std::string& line) {
       "^( *|.*(\\.\\.\\.|]) *| *[^ -~]+ *|[-0-9T ]*[0-9]:[0-9][-0-9Z:.,+]* +)"
       "(FAIL(ED)?(:| -) |\\[FAIL(ED)?] )");
   static const LogPattern total(
-      "(^[^A-Za-z.]*|[]Z] *)FAIL(ED)?(:| -) +[0-9]+ *$|FAIL(ED)?(:| -) +0 *$");
+      "(^[^A-Za-z]*[^A-Za-z. ]|^|[]Z]) *FAIL(ED)?(:| -) +[0-9]+"
+      "( ?(/|of|out of) ?[0-9]+)?( (check|test)s?)?( failed)? *$|FAIL(ED)?(:| -) +(0 *$|see "
+      "(above|below|the ))");
   if (line.find("FAIL") == line.npos) return false;
   const std::string text = without_colors(line);
   return check.match(text) && !total.match(text);
@@ -189,16 +191,17 @@ std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders fol
 // A closing line such as "Smoke test FAILED" has another form than the checks, or names no check.
 bool has_several_failed_checks(const std::vector<std::string>& lines) {
   static const LogPattern prefix("^ *(✗|✘|✖|✕|❌|not ok|FAIL(ED)?) "),
-      suffix("[^ ] +\\[?FAIL(ED)?($|[]:])"),
+      suffix("[^ ] +\\[?FAIL(ED)?($|[]:])"), duration(" +\\(?[0-9.]+ ?m?s\\)?$"),
       summary(
-          "^[^a-z]*((some|all|one or more|smoke|integration) "
-          ")?(tests?|checks?|suite|result|overall)"
-          "(\\(s\\))?:? fail|[0-9] +((test|check)[^ ]* )?fail|^[^a-z]*fail(ed)?[^a-z]*$");
+          "(^[^a-z]*((some|all|one or more|smoke|integration) )?"
+          "(tests?|checks?|suite|result|overall)(\\(s\\))?:? |[0-9] +((test|check)[^ ]* )?)"
+          "fail(ed|ures?)?($|[^a-z])|^[^a-z]*fail(ed)?[^a-z]*$");
   std::array<std::set<std::string>, 2> checks;
   for (const std::string& line : lines) {
     const bool has_prefix = prefix.match(line).has_value();
     if ((has_prefix || suffix.match(line)) && !summary.match(lower_case(line)))
-      checks[has_prefix ? 0 : 1].insert(message_pattern(line, kCheckWordsMax));
+      checks[has_prefix ? 0 : 1].insert(
+          duration.replace_all(line.substr(line.find_first_not_of(' ')), ""));
   }
   return checks[0].size() > 1 || checks[1].size() > 1 || counted_failures(lines) > 1;
 }

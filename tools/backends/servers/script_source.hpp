@@ -28,6 +28,9 @@ class ScriptSource {
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
   /// still stop there, by `set -e` or an exception.
   bool discards_status_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
+  /// a statement whose status is discarded. `step || true` shows that a failure is expected.
+  bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;
   /// Returns true if a failure of `step` fails the script without a message, wherever that runs it:
   /// by `set -e`, or by a branch that only exits or records the failure. `is_last` is false if a
   /// `FAIL:` line has followed that failure, which thus has not ended the script.

@@ -226,4 +226,18 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return !calls.empty() && std::ranges::all_of(calls, is_discarded);
 }
 
+bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
+  const auto is_condition = [this](std::size_t i) {
+    return !statements_[i].keyword.empty() || statements_[i].connector == "||";
+  };
+  const auto is_tested = [&](std::size_t call) {
+    for (std::size_t i = call + 1; i < std::min(call + 3, statements_.size()); ++i) {
+      if (statements_[i].text.starts_with("wait ") && is_condition(i)) return true;
+    }
+    return is_condition(call);
+  };
+  return std::ranges::none_of(named_calls_of(step), is_tested) &&
+         (step.ignores_interrupt || discards_status_of(step));
+}
+
 }  // namespace ordeal::tools

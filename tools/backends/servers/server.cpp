@@ -39,7 +39,8 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
            .is_known =
                [this](const ExitCause& exit) {
                  return state_->failures().is_known(kNoCrashProperty, key_of(exit));
-               }}) {}
+               },
+           .is_unchecked = std::bind_front(&Server::is_unchecked, this)}) {}
 
 Server::~Server() { state_->remove_readiness_check(node_.id()); }
 

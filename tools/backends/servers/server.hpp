@@ -39,6 +39,7 @@ class Server {
   void log(const std::string& event, ServerEvent::Kind kind = ServerEvent::Kind::ended);
   protocols::ViolationKey key_of(const ExitCause& exit) const;
   void on_child_exit(const sim::process::ChildExit& child);
+  bool is_unchecked(const sim::process::ChildExit& child);
   void await_successor(const std::set<std::uint16_t>& ports, const std::string& text);
   void note_last_program(const sim::process::ChildExit& child);
   void note_announcement();

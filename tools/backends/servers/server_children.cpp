@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "sim/process/inspection.hpp"
+#include "tools/backends/servers/runner_plugins.hpp"
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/run/program_events.hpp"
@@ -160,6 +162,19 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   };
   if (!runs_only_utilities(host) || std::ranges::any_of(list_processes(host), is_younger))
     early_failures_.push_back(child);
+}
+
+// The script is the first argument of its shell other than an option, as a text or as a path.
+bool Server::is_unchecked(const sim::process::ChildExit& child) {
+  sim::process::Host& host = state_->host(node_);
+  const std::optional<sim::process::RunningProcess> shell = host.find_process(child.parent);
+  if (!shell) return true;
+  const std::vector<std::string>& arguments = shell->arguments;
+  const auto script = std::find_if(arguments.begin() + int{!arguments.empty()}, arguments.end(),
+                                   [](const std::string& each) { return !each.starts_with('-'); });
+  if (script == arguments.end()) return child.program.ignores_interrupt;
+  return ScriptSource({shell->name, {*script}}, {*script}, file_reader_of(host, child.parent))
+      .leaves_unchecked(child.program);
 }
 
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,

@@ -74,7 +74,21 @@ struct ResponseFields {
     return values.contains(name) ? values.at(name) : "";
   }
 
-  std::vector<std::string> names;  // In order, with N for their numbers.
+  // Returns true if `name` is beside fields with other types of value, unlike the key of a map. The
+  // types are words or numbers, quoted texts, lists and maps.
+  bool is_in_record(const std::string& name) const {
+    std::set<char> types;
+    for (const auto& [other, depth] : depths) {
+      const std::string& text = values.at(other);
+      const std::size_t first = text.find_first_not_of(" :=", text.find_first_of(":="));
+      const char c = first == text.npos ? 'a' : text[first];
+      if (depth == depths.at(name)) types.insert(is_word_character(c, "-") ? 'a' : c);
+    }
+    return types.size() > 1;
+  }
+
+  std::vector<std::string> names;     // In order, with N for their numbers.
+  std::map<std::string, int> depths;  // The number of braces around each name.
   std::map<std::string, std::string>
       values;  // The text up to the next name; "" precedes the first.
 };
@@ -83,14 +97,18 @@ ResponseFields fields_of(const std::string& response) {
   static const LogPattern id(".*[0-9][A-Za-z-].*");
   ResponseFields fields;
   std::string name;
+  int depth = 0;
   for (auto begin = response.begin(); begin != response.end();) {
     const auto end = std::find_if(begin + 1, response.end(), [&](char c) {
       return !is_letter(*begin) || !is_word_character(c, "_-");
     });
     const std::string_view rest(end, response.end());
     if (is_letter(*begin) && (rest.starts_with('=') || rest.starts_with(':') ||
-                              rest.starts_with("\":") || rest.starts_with("':")))
+                              rest.starts_with("\":") || rest.starts_with("':"))) {
       fields.names.push_back(name = without_numbers(id.replace_all({begin, end}, "0")));
+      fields.depths.emplace(name, depth);
+    }
+    depth += int{*begin == '{'} - int{*begin == '}'};
     fields.values[name].append(begin, end);
     begin = end;
   }
@@ -99,7 +117,18 @@ ResponseFields fields_of(const std::string& response) {
 
 }  // namespace
 
-std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin) {
+void FieldHistory::add(const std::string& response) {
+  if (has_varied_) return;
+  const std::vector<std::string> listed = fields_of(response).names;
+  const std::set<std::string> names(listed.begin(), listed.end());
+  if (names.empty()) return;
+  has_varied_ = !names_.empty() && names != names_ &&
+                (std::ranges::includes(names, names_) || std::ranges::includes(names_, names));
+  names_ = names;
+}
+
+std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin,
+                                          const FieldHistory& history) {
   if (original.starts_with("fail")) return {"failure on the original"};
   if (twin.starts_with("fail")) return {"failure on the twin"};
   const ResponseFields expected = fields_of(original), actual = fields_of(twin);
@@ -112,9 +141,12 @@ std::vector<std::string> difference_kinds(const std::string& original, const std
     const std::string first = expected.value_of(name), second = actual.value_of(name);
     // The punctuation after a value depends on the next field.
     if (has_same_names ? first == second : values_of(first) == values_of(second)) continue;
-    kinds.push_back(difference_kind(first, second) + (name.empty() ? "" : " in " + name));
+    const ResponseFields& owner = first.empty() ? actual : expected;
+    const bool is_named = !name.empty() && (!history.has_varied() || owner.is_in_record(name));
+    const std::string kind = difference_kind(first, second) + (is_named ? " in " + name : "");
+    if (!contains(kinds, kind)) kinds.push_back(kind);
   }
-  // If many names differ, they are probably data, such as the keys of a map.
+  // If many names differ, they are probably data too.
   constexpr std::size_t kFieldsMax = 8;
   const bool are_comparable = has_same_names || (!expected.names.empty() && !actual.names.empty() &&
                                                  kinds.size() <= kFieldsMax);

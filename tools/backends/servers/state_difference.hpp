@@ -1,6 +1,7 @@
 #pragma once
 // Describes briefly how two outputs of a state command, or two responses in a twin run, differ.
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -10,12 +11,26 @@ namespace ordeal::tools {
 /// only `after` has, each after "+ ". If only the order differs, shows the first displaced lines.
 std::vector<std::string> state_difference(const std::string& before, const std::string& after);
 
+/// Notices whether the responses to one command gain or lose fields, as a map does.
+class FieldHistory {
+ public:
+  void add(const std::string& response);
+  bool has_varied() const { return has_varied_; }
+
+ private:
+  std::set<std::string> names_;  // Of the last response that had any.
+  bool has_varied_ = false;
+};
+
 /// Returns the kind of difference between two unequal responses, such as "ok 7" or "fail busy":
 /// "failure on the twin", "missing on the twin", the same for the original, "different order",
 /// "different number" or "different text". Values such as `nil` and `null` count as missing.
 /// If both have named fields, as in JSON or "role=primary", returns a kind for each field that
-/// differs or that one of them lacks: "different text in role".
-std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin);
+/// differs or that one of them lacks: "different text in role". It omits the name if that may be
+/// the key of a map: the `history` of the original has varied, and all values beside it have one
+/// type.
+std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin,
+                                          const FieldHistory& history = {});
 
 inline constexpr std::size_t kErrorMessageBytesMax = 1000;
 /// Returns true if `text` is only an error message of a server or its client.

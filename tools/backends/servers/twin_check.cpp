@@ -38,6 +38,9 @@ bool has_data(const std::string& response) {
   return !empty.match(response) && !is_unknown_request(response);
 }
 
+// Equal errors show a fix only of this kind of difference.
+constexpr const char* kRefusalKind = "error on the original";
+
 // A client may print the status and the body of an HTTP response, so that errors are compared too.
 bool is_error_response(const std::string& response) {
   static const LogPattern status("^ok ((40[0-5]|50[0-4]) [^0-9]|40[0135]$)");
@@ -153,7 +156,10 @@ void TwinCheck::report_difference(const std::string& original, const std::string
   lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
                              "  original:  " + excerpt_around(original, at),
                              "  twin:      " + excerpt_around(twin, at)});
-  for (const std::string& kind : difference_kinds(original, twin)) {
+  const bool is_refused =
+      original.starts_with("ok") && is_error_response(original) && !is_error_response(twin);
+  for (const std::string& kind : is_refused ? std::vector<std::string>{kRefusalKind}
+                                            : difference_kinds(original, twin, fields_[shape])) {
     const protocols::ViolationKey key{shape, kind, ""};
     properties_.report(property_, key,
                        "the responses to `" + excerpt_around(shape) + "` differ: " + kind,
@@ -176,9 +182,11 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
   const std::string original = masked_response(outcomes[0]), twin = masked_response(outcomes[1]);
   const bool have_failed =
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
+  if (original.find_first_of(":=") != original.npos && outcomes[0].type == OutcomeType::ok)
+    fields_[shape_of_command(pending_->command)].add(original);
   if (!have_failed && original != twin) report_difference(original, twin);
   if (is_guarded() && std::ranges::all_of(outcomes, &protocols::Outcome::is_served) &&
-      !is_error_response(original) &&
+      (!is_error_response(original) || state_.failures().guarded.cause == kRefusalKind) &&
       FailurePattern{.subject = state_.failures().guarded.subject}.matches(
           {.subject = shape_of_command(pending_->command)}))
     guarded_compared_at_ = pending_->time;

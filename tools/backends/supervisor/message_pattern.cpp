@@ -43,8 +43,7 @@ std::string exit_message_pattern(std::string_view output) {
   // A general handler has a constant prefix, which the type of an exception may follow. In Go, each
   // caller adds a clause.
   static const LogPattern type(": ([A-Z][A-Za-z]+(Error|Exception))\\("),
-      inner_clause(
-          "^.*[a-z]: ([a-z]+ [a-z]+)( [^:]*)?: (not found|no such [a-z]+|already exists)$");
+      inner_clause("^.*[a-z]: ([a-z]+ [a-z]+) [^:]+: (not found|no such [a-z]+|already exists)$");
   const std::string words = message_pattern(line);
   const std::string detail = type.match(line).value_or(inner_clause.match(line).value_or(""));
   if (words.find(detail) != words.npos) return words;

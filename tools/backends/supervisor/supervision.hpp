@@ -61,8 +61,9 @@ struct SupervisedNode {
   /// After a failure or a fault, a program with `restart` is watched until this time. If it is
   /// still running then, the series of failures ends.
   sim::Time stable_at{};
+  std::set<std::string> failed_probes;  ///< The commands and statuses, from the first start.
   std::set<std::string> created_files;  ///< See Command::on_file_created.
-  /// The sizes of the program's log files at its last start, by path.
+  /// The sizes of the program's log files at its last start or shutdown, by path.
   std::map<std::string, std::size_t> log_offsets;
   sim::Time failed_at{};  ///< When one of its processes last ended without an excuse.
   ExitCause failure;      ///< The cause of that end.

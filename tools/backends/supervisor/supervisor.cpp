@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
-#include <ranges>
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
-#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/backends/supervisor/traceback.hpp"
-#include "tools/backends/supervisor/worker_errors.hpp"
 #include "tools/core/support/numbers.hpp"
-#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -89,13 +85,14 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
         log_file.match(path))
       state_.log_offsets.emplace(path, 0);
   };
-  for (auto& [path, offset] : state_.log_offsets) offset = host.read_file(path).value_or("").size();
   command.keeps_last_stack = true;
-  last_output_ = {};
   process_output_.clear();
-  early_bugs_.clear();
+  command.on_wait = [this](int child) {
+    if (is_starting()) awaited_children_.insert(child);
+  };
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
+  forget_output();
   host.take_crash();  // An earlier crash must not explain this program's failure.
   crash_.reset();
   launched_at_ = node_.kernel().now();
@@ -113,17 +110,22 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   return job_ = host.start(std::move(command));
 }
 
+void Supervisor::forget_output() {
+  last_output_ = {};
+  for (auto& [path, offset] : state_.log_offsets)
+    offset = host_->read_file(path).value_or("").size();
+}
+
 bool Supervisor::set_ready() {
   if (!std::exchange(state_.unready_since, std::nullopt)) return false;
   known_failures_ = 0;
   // A wrapper's backoff may have used up the time for which its new server is watched.
   if (child_failed_at_ && !state_.failed_exits.empty())
     state_.stable_at = node_.kernel().now() + kStableUptime;
+  report_early_failures(/*is_ready=*/true);
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
   if (!state_.first_ready) state_.first_ready = state_.last_ready;
-  for (const auto& [command, bug] : std::exchange(early_bugs_, {}))
-    report_child(bug.first, bug.second);
   return true;
 }
 
@@ -163,13 +165,19 @@ void Supervisor::count_exit(ExitStatus status, sim::Duration uptime) {
 }
 
 void Supervisor::on_main_exit(ExitStatus status) {
+  report_early_failures(/*is_ready=*/false);
   const bool has_orphans = host_->is_running(job_);
   host_->kill(job_);
   const bool may_be_daemon = has_orphans && status.is_success();
   const std::string event = "ended with " + status.text();
   bool restarts = options_.restart && (options_.restarts_after_success || !status.is_success());
   const std::string_view output = last_output_.recent_text(node_.kernel().now());
-  if (state_.is_shutting_down && !status.is_crash() && !has_exited_by_bug(status, output)) {
+  // A handler of the signal may raise an exception of its own to end the program.
+  const auto shows_bug = [&](std::string_view text) {
+    return has_exited_by_bug(status, text, BugScope::programming_errors);
+  };
+  if (state_.is_shutting_down && !status.is_crash() && !shows_bug(output) &&
+      !shows_bug(logged_traceback())) {
     options_.log(event);
   } else if (is_excused_by_disk(status, options_.restart.has_value())) {
     ++supervision_.disk_error_exits;
@@ -209,51 +217,6 @@ ExitStatus Supervisor::without_handler(ExitStatus status) {
   return is_orderly ? status : ExitStatus{0, signal};
 }
 
-bool Supervisor::has_exited_by_bug(ExitStatus status, std::string_view output) const {
-  const bool is_starting = state_.unready_since && !state_.is_rechecked;
-  return status.code != 0 && !options_.restart &&
-         ends_with_bug(output, std::bind_front(&sim::process::Host::read_file, host_), is_starting);
-}
-
-// A launcher may repeat a probe until that succeeds, so an error during the start counts only if
-// its command has not succeeded when the server is ready. A shell may run anything, so its children
-// count only if they have run in the background since the start, and if the script goes on.
-void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
-  const sim::Time now = node_.kernel().now();
-  const auto output = process_output_.extract(child.id);
-  if (child.status.is_crash()) return report_child(child.status, last_output_.recent_text(now));
-  crash_.reset();
-  // A fork has the arguments of its parent.
-  const std::string command = joined(child.program.arguments | std::views::take(3), " ");
-  const auto parent = host_->find_process(child.parent);
-  if (child.status.is_success() && parent && parent->arguments != child.program.arguments)
-    early_bugs_.erase(command);
-  const std::string text(output ? output.mapped().recent_text(now) : "");
-  if (state_.is_shutting_down || child.was_terminated || !has_exited_by_bug(child.status, text))
-    return;
-  const bool is_starting = state_.unready_since && !state_.is_rechecked;
-  if (!is_shell_utility(child.parent_name)) {
-    if (!is_starting) return report_child(child.status, text);
-    early_bugs_[command] = {child.status, text};
-  } else if (!is_starting && child.ports.empty() &&
-             now - (child.ended - child.started) <= state_.last_ready) {
-    node_.after(kExcuseStep, [this, job = job_, status = child.status, text] {
-      if (host_->is_running(job) && !state_.is_shutting_down) report_child(status, text);
-    });
-  }
-}
-
-void Supervisor::report_child(ExitStatus status, std::string_view output) {
-  const std::string event = std::string("has a child process that ") +
-                            (status.is_crash() ? "died of " : "ended with ") + status.text();
-  if (is_excused_by_disk(status, true)) {
-    ++supervision_.disk_error_exits;
-    excuse(event + " after a disk error");
-  } else {
-    fail({event}, status, output);
-  }
-}
-
 void Supervisor::on_disk_error() {
   has_had_disk_error_ = true;
   if (std::exchange(excuse_steps_left_, kExcuseSteps) > 0) return;
@@ -274,17 +237,18 @@ void Supervisor::excuse(const std::string& event) {
   options_.log(event);
 }
 
-// Returns the cause of an exit if the program has ended a log file with a traceback.
-std::optional<ExitCause> Supervisor::logged_cause(ExitStatus status) const {
+// Returns the end of a log file in which the program has just ended with a traceback, or "".
+std::string Supervisor::logged_traceback() const {
   constexpr std::size_t kTailBytes = 64 << 10;
   for (const auto& [path, offset] : state_.log_offsets) {
+    if (host_->time_since_write(path) > kTracebackAgeMax) continue;
     const std::string text = host_->read_file(path).value_or("");
     const std::string_view tail = std::string_view(text).substr(std::max(
         offset > text.size() ? 0 : offset, text.size() - std::min(text.size(), kTailBytes)));
-    ExitCause exit = exit_cause(status, tail);
-    if (!exit.site.empty() && is_last_error(final_traceback(tail), tail)) return exit;
+    const Traceback traceback = final_traceback(tail);
+    if (own_frame(traceback.frames) && is_last_error(traceback, tail)) return std::string(tail);
   }
-  return std::nullopt;
+  return "";
 }
 
 // `output` is what the process has printed last. Returns true if the failure is known.
@@ -296,8 +260,10 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_vie
       ends_with_uncaught_exception(last_output_.text, thread.stack))
     output = last_output_.text;
   failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_);
-  if (failure.cause.suffix.empty() && failure.cause.site.empty() && status.code != 0)
-    failure.cause = logged_cause(status).value_or(failure.cause);
+  if (failure.cause.suffix.empty() && failure.cause.site.empty() && status.code != 0) {
+    if (const std::string logged = logged_traceback(); !logged.empty())
+      failure.cause = exit_cause(status, logged);
+  }
   state_.failure = failure.cause;
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
@@ -306,8 +272,8 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_vie
 
 void Supervisor::shut_down(sim::process::Host& host, int signal) {
   state_.is_shutting_down = true;
-  last_output_ = {};  // The program has survived its earlier errors.
   host_ = &host;
+  forget_output();  // The program has survived its earlier errors.
   if (host.is_running(job_)) {
     host.send_signal(job_, signal);
     node_.sleep(kStopTimeout);

@@ -16,12 +16,14 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "sim/process/host.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
+#include "tools/backends/supervisor/worker_errors.hpp"
 
 namespace ordeal::tools {
 
@@ -50,6 +52,8 @@ class Supervisor {
     std::function<bool()> is_being_replaced = {};
     /// If set, returns true for a failure that must not end the run.
     std::function<bool(const ExitCause&)> is_known = {};
+    /// If set, returns true if the shell that has run a child does not test its status.
+    std::function<bool(const sim::process::ChildExit&)> is_unchecked = {};
   };
 
   /// REQUIRES: `supervision` outlives this object, which ends with the node's incarnation.
@@ -89,18 +93,41 @@ class Supervisor {
     sim::Time written_at{};
   };
 
+  // A child that has failed during the start, or has succeeded after such a failure.
+  struct EarlyExit {
+    int id;
+    int newest_id;  // Of any process at that time.
+    std::string command;
+    bool is_fork;
+    sim::process::ExitStatus status;
+    std::string output;
+    std::optional<sim::process::CrashedThread> crash;
+  };
+
+  bool is_starting() const { return state_.unready_since && !state_.is_rechecked; }
+  void forget_output();
   sim::process::ExitStatus without_handler(sim::process::ExitStatus status);
   void on_main_exit(sim::process::ExitStatus status);
   void count_exit(sim::process::ExitStatus status, sim::Duration uptime);
-  void on_child_exit(const sim::process::ChildExit& child);
-  bool has_exited_by_bug(sim::process::ExitStatus status, std::string_view output) const;
-  void report_child(sim::process::ExitStatus status, std::string_view output);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
   void excuse(const std::string& event);
-  std::optional<ExitCause> logged_cause(sim::process::ExitStatus status) const;
+  std::string logged_traceback() const;
   bool fail(ProcessFailure failure, sim::process::ExitStatus status, std::string_view output);
   void finish_shutdown();
+
+  // In supervisor_children.cpp.
+  void on_child_exit(const sim::process::ChildExit& child);
+  FileReader file_reader() const;
+  bool has_exited_by_bug(sim::process::ExitStatus status, std::string_view output,
+                         BugScope scope) const;
+  bool is_unchecked(const sim::process::ChildExit& child) const;
+  bool is_replaced(const EarlyExit& failure) const;
+  bool is_probe(const EarlyExit& failure, bool is_ready);
+  void report_child(sim::process::ExitStatus status, std::string_view output);
+  void note_early_exit(const sim::process::ChildExit& child, bool has_failed,
+                       const std::string& output);
+  void report_early_failures(bool is_ready);
 
   sim::Node& node_;
   Supervision& supervision_;
@@ -111,9 +138,8 @@ class Supervisor {
   sim::Time launched_at_{};
   RecentOutput last_output_;
   std::map<int, RecentOutput> process_output_;  // By process.
-  // The status and the output of the children that have failed during the start, by the beginning
-  // of their command lines.
-  std::map<std::string, std::pair<sim::process::ExitStatus, std::string>> early_bugs_;
+  std::vector<EarlyExit> early_exits_;
+  std::set<int> awaited_children_;                    // During the start; see Command::on_wait.
   std::optional<sim::process::CrashedThread> crash_;  // Set until the exit is reported.
   bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;

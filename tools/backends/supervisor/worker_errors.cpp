@@ -18,8 +18,9 @@ struct WorkerPatterns {
       "send on closed|concurrent map)"};
   LogPattern ruby_class{"^[^ ]+:in .*\\(([A-Za-z:]+)\\)$"};
   LogPattern programming_error{
-      "^(Assertion|Attribute|Import|Index|Key|Name|NoMethod|Range|Recursion|"
-      "Reference|StackOverflow|SystemStack|Type|UnboundLocal|ZeroDivision)Error$|^(Arithmetic|"
+      "^(Assertion|Attribute|Import|Index|Key|ModuleNotFound|Name|NoMethod|Range|"
+      "Recursion|Reference|StackOverflow|SystemStack|Type|UnboundLocal|ZeroDivision)Error$|^("
+      "Arithmetic|"
       "ClassCast|"
       "ConcurrentModification|[A-Za-z]*IndexOutOfBounds|NullPointer)Exception$"};
   LogPattern failed_fetch{": (fetch failed|terminated)$"};  // Node.js reports these as TypeError.
@@ -33,6 +34,8 @@ struct WorkerPatterns {
   LogPattern rejected_input{
       "valueerror|argument|invalid|validation|malformed|reject(ed)? |pars(e|ing)|denied"};
   LogPattern general_handler{"except *( (Base)?Exception[^\n]*)?\n"};
+  LogPattern inline_code{"^(\\[(eval|stdin)](-wrapper)?|-e):"};  // Python's has no own frame.
+  LogPattern missing_attribute{"^(module|type object) "};
   // The innermost frame is also the program's own if a built-in function rejects some input.
   LogPattern python_raise{"(^|[ :;])raise "}, ruby_conversion{"in .(Integer|Float)'"};
 };
@@ -84,8 +87,8 @@ bool is_uncaught(const Traceback& traceback, const std::string& handlers, const 
          worker_patterns().ruby_class.match(traceback.heading);
 }
 
-// The environment includes the input. An error may wrap another, which then has a line of its own.
-bool concerns_environment(const Traceback& traceback, const std::string& text) {
+// An error may wrap another, which then has a line of its own.
+bool has_outside_cause(const Traceback& traceback, const std::string& text, BugScope scope) {
   std::string errors = traceback.heading.substr(traceback.heading.find("': ") + 1);
   for (const std::string& line : split_at(text, '\n')) {
     if (is_exception_line(line) || line.find("[cause]: ") != line.npos ||
@@ -94,12 +97,12 @@ bool concerns_environment(const Traceback& traceback, const std::string& text) {
   }
   errors = lower_case(errors);
   return worker_patterns().environment.match(errors) ||
-         worker_patterns().rejected_input.match(errors);
+         (scope < BugScope::rejected_input && worker_patterns().rejected_input.match(errors));
 }
 
 }  // namespace
 
-bool ends_with_bug(std::string_view output, const FileReader& read_source, bool is_starting) {
+bool ends_with_bug(std::string_view output, const FileReader& read_source, BugScope scope) {
   const WorkerPatterns& patterns = worker_patterns();
   const std::string text = without_ignored_exceptions(with_logged_traceback(output));
   if (patterns.sanitizer.match(text) || patterns.undefined_behavior.match(last_line(text)))
@@ -125,8 +128,22 @@ bool ends_with_bug(std::string_view output, const FileReader& read_source, bool 
   const bool is_raised = traceback.is_python
                              ? patterns.python_raise.match(innermost.source).has_value()
                              : !patterns.ruby_conversion.match(traceback.heading);
-  return !is_starting && is_fatal && is_from_own_code && is_raised &&
-         !concerns_environment(traceback, text);
+  return scope >= BugScope::raised_errors && is_fatal && is_from_own_code && is_raised &&
+         !has_outside_cause(traceback, text, scope);
+}
+
+bool is_failed_probe(std::string_view output, const FileReader& read_source, bool is_awaited) {
+  const Traceback traceback = final_traceback(without_ignored_exceptions(output));
+  const std::optional<SourceFrame> frame = own_frame(traceback.frames);
+  if (!frame) return false;
+  const std::string& type = traceback.exception;
+  const bool lacks_feature =
+      type == "ImportError" || type == "ModuleNotFoundError" ||
+      (type == "AssertionError" && frame->function == "<module>") ||
+      (type == "AttributeError" && worker_patterns().missing_attribute.match(traceback.message));
+  return worker_patterns().inline_code.match(frame->location) ||
+         (is_awaited &&
+          (lacks_feature || !ends_with_bug(output, read_source, BugScope::programming_errors)));
 }
 
 }  // namespace ordeal::tools

@@ -1,0 +1,145 @@
+// Implements the part of Supervisor that decides whether the end of a child process is a failure.
+
+#include <algorithm>
+#include <csignal>
+#include <utility>
+
+#include "sim/process/inspection.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/backends/supervisor/supervisor.hpp"
+#include "tools/backends/supervisor/worker_errors.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using sim::process::ExitStatus;
+
+// Omits the later arguments with digits, such as the number of an attempt.
+std::string command_of(const std::vector<std::string>& arguments) {
+  constexpr std::size_t kLiteralArguments = 3;
+  std::string command;
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    const std::string& argument = arguments[i];
+    if (i < kLiteralArguments || strip_digits(argument) == argument) command += argument + ' ';
+  }
+  return command;
+}
+
+}  // namespace
+
+FileReader Supervisor::file_reader() const {
+  return std::bind_front(&sim::process::Host::read_file, host_);
+}
+
+bool Supervisor::has_exited_by_bug(ExitStatus status, std::string_view output,
+                                   BugScope scope) const {
+  return status.code != 0 && !options_.restart && ends_with_bug(output, file_reader(), scope);
+}
+
+// Returns true if the shell that has run `child` does not test its status.
+bool Supervisor::is_unchecked(const sim::process::ChildExit& child) const {
+  return options_.is_unchecked ? options_.is_unchecked(child) : child.program.ignores_interrupt;
+}
+
+// Once the server is ready, a shell may run anything, so its children count only if they have run
+// since the start, in the background or unchecked, and if the script goes on.
+void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
+  constexpr sim::Duration kScriptEndDelay = std::chrono::milliseconds(100);
+  const sim::Time now = node_.kernel().now();
+  const auto output = process_output_.extract(child.id);
+  const std::string text(child.status.is_crash() ? last_output_.recent_text(now)
+                         : output                ? output.mapped().recent_text(now)
+                                                 : "");
+  const bool is_unsupported = child.status.signal == SIGILL || child.status.signal == SIGSYS;
+  if (child.status.is_crash() && !(is_unsupported && is_starting() && child.ports.empty()))
+    return report_child(child.status, text);
+  const bool is_early = is_starting() || now - (child.ended - child.started) <= state_.last_ready;
+  const BugScope scope = is_early ? BugScope::rejected_input : BugScope::raised_errors;
+  const bool has_failed = is_unsupported || (!state_.is_shutting_down && !child.was_terminated &&
+                                             has_exited_by_bug(child.status, text, scope));
+  if (!is_unsupported) crash_.reset();
+  if (is_starting()) return note_early_exit(child, has_failed, text);
+  if (!has_failed) return;
+  if (!is_shell_utility(child.parent_name)) return report_child(child.status, text);
+  if (!child.ports.empty() || !is_early ||
+      !(child.program.ignores_interrupt || is_unchecked(child)))
+    return;
+  node_.after(kScriptEndDelay, [this, job = job_, status = child.status, text] {
+    if (host_->is_running(job) && !state_.is_shutting_down) report_child(status, text);
+  });
+}
+
+// A shell that tests the exit code of a command has dealt with its error.
+void Supervisor::note_early_exit(const sim::process::ChildExit& child, bool has_failed,
+                                 const std::string& output) {
+  if (!has_failed && (early_exits_.empty() || !child.status.is_success())) return;
+  if (has_failed && is_shell_utility(child.parent_name) && !is_unchecked(child)) {
+    if (!child.status.is_crash()) return;
+    awaited_children_.insert(child.id);
+  }
+  const auto parent = host_->find_process(child.parent);
+  const bool is_fork = !parent || parent->arguments == child.program.arguments;
+  const std::vector<sim::process::ListedProcess> running = list_processes(*host_);
+  early_exits_.push_back({child.id, std::max(child.id, running.empty() ? 0 : running.back().id),
+                          command_of(child.program.arguments), is_fork, child.status, output,
+                          std::exchange(crash_, {})});
+}
+
+// A process may raise an error of its own until another service is ready, and be started again.
+bool Supervisor::is_replaced(const EarlyExit& failure) const {
+  const auto is_successor = [&](const sim::process::ListedProcess& each) {
+    const auto process = host_->find_process(each.id);
+    return each.id > failure.newest_id && process &&
+           command_of(process->arguments) == failure.command;
+  };
+  return !ends_with_bug(failure.output, file_reader(), BugScope::programming_errors) &&
+         std::ranges::any_of(list_processes(*host_), is_successor);
+}
+
+// A launcher may repeat a probe until that succeeds. One for a missing feature fails at every
+// start, and so also before the first fault. Forks have the same command, whatever they do.
+bool Supervisor::is_probe(const EarlyExit& failure, bool is_ready) {
+  const bool is_awaited = awaited_children_.contains(failure.id);
+  const auto is_retry = [&](const EarlyExit& other) {
+    return other.status.is_success() && other.id > failure.id && other.command == failure.command &&
+           (!failure.is_fork || (is_awaited && awaited_children_.contains(other.id)));
+  };
+  if (!failure.status.is_crash() &&
+      (std::ranges::any_of(early_exits_, is_retry) || is_replaced(failure)))
+    return true;
+  if (failure.status.is_crash() ? !is_awaited
+                                : !is_failed_probe(failure.output, file_reader(), is_awaited))
+    return false;
+  const std::string probe = failure.command + failure.status.text();
+  if (is_ready && !state_.last_ready) state_.failed_probes.insert(probe);
+  return state_.failed_probes.contains(probe);
+}
+
+// If the server ends instead of becoming ready, only a crash says more than its own exit.
+void Supervisor::report_early_failures(bool is_ready) {
+  const auto own_crash = std::exchange(crash_, {});
+  for (const EarlyExit& exit : early_exits_) {
+    if (exit.status.is_success() || !(is_ready || exit.status.is_crash()) ||
+        is_probe(exit, is_ready))
+      continue;
+    crash_ = exit.crash;
+    report_child(exit.status, exit.output);
+  }
+  crash_ = own_crash;
+  early_exits_.clear();
+  awaited_children_.clear();
+}
+
+void Supervisor::report_child(ExitStatus status, std::string_view output) {
+  const std::string event = std::string("has a child process that ") +
+                            (status.is_crash() ? "died of " : "ended with ") + status.text();
+  if (is_excused_by_disk(status, true)) {
+    ++supervision_.disk_error_exits;
+    excuse(event + " after a disk error");
+  } else {
+    fail({event}, status, output);
+  }
+}
+
+}  // namespace ordeal::tools
