@@ -39,12 +39,23 @@ TEST_CASE("the source of a site is valid text without comments") {
   CHECK(source_of_site("db.py:2", project.folder()).empty());
 }
 
+TEST_CASE("a site follows a wrapped statement, within the function that its pattern names") {
+  CHECK(site_after_edit("db.c:1", "check(\n  a\n);\n", "check(\n  b\n);\ncheck(a);\n") == "db.c:4");
+  const containers_test::TemporaryProject project;
+  project.write("users/views.py", "def quote(x):\n  f(x)\ndef handle(x):\n  if g(x):\n    f(x)\n");
+  project.write("orders/views.py", "def handle(x):\n  f(x)\n");
+  FailurePattern pattern{
+      .cause = "exit 1 in handle", .site = "users/views.py:2", .source = {"f(x)"}};
+  CHECK(follow_source(pattern, project.folder()).empty());
+  CHECK(pattern.site == "users/views.py:5");
+}
+
 TEST_CASE("a site does not move to similar code") {
   CHECK(site_after_edit("db.c:1", "x = 1;\nx = 10;\n", "x = 10;\n") == "db.c:0");
   const char* code = "if (a)\n  abort();\nif (b)\n  abort();\n";
   CHECK(site_after_edit("db.c:4", code, "if (b)\n  abort();\n") == "db.c:2");
   CHECK(site_after_edit("db.c:2", code, "if (b)\n  abort();\n") == "db.c:0");
-  CHECK(site_after_edit("db.c:1", "f();\n", "\nf();\nf();\n") == "db.c:0");
+  CHECK(site_after_edit("db.c:1", "f();\n", "f();\nf();\n") == "db.c:0");
 }
 
 }  // namespace

@@ -24,6 +24,12 @@ TEST_CASE("a difference between twins has a kind that does not depend on the val
   CHECK(kind("ok [{id:1},{id:2}]", "ok [{id:1}]") == "missing on the twin in id");
   CHECK(kind("ok {a:1,b:2,c:3}", "ok {a:5,b:2}") ==
         "different number in a,missing on the twin in c");
+  CHECK(kind(R"(ok {"user":{"id":1},"order":{"id":1}})",
+             R"(ok {"user":{"id":2},"order":{"id":1}})") == "different number in user.id");
+  CHECK(kind("ok {al:{a:1,b:1},bo:{a:1,b:1}}", "ok {al:{a:1,b:1},bo:{a:1,b:2}}") ==
+        "different number in b");
+  CHECK(kind(R"(ok {"sum":1,"2024-01-05":1})", R"(ok {"sum":1,"2024-01-05":2})") ==
+        "different number in N");
   CHECK(kind("ok {a:1,b:2}", "ok null") == "missing on the twin");
 }
 
@@ -36,7 +42,7 @@ TEST_CASE("the keys of a map are not a part of the kind of difference") {
   CHECK(kind(R"(ok {"al":"a3"})", R"(ok {"al":"b3"})") == "different text in al");
   CHECK(kind(R"(ok {"al":"a3","bo":"7d"})", R"(ok {"al":"a3"})") == "missing on the twin");
   CHECK(kind(R"(ok {"n":"x","m":{"al":1,"bo":2}})", R"(ok {"n":"y","m":{"al":1,"bo":3}})") ==
-        "different number,different text in n");
+        "different number in m,different text in n");
 }
 
 }  // namespace ordeal::tools

@@ -236,8 +236,18 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
     }
     return is_condition(call);
   };
-  return std::ranges::none_of(named_calls_of(step), is_tested) &&
-         (step.ignores_interrupt || discards_status_of(step));
+  // A script may test the output instead, as in `[ -z "$version" ]` or `${version:-1}`.
+  const auto is_untested_substitution = [&](std::size_t call) {
+    static const LogPattern assignment("([A-Za-z_0-9]+)=\"?\\$\\(");
+    const std::optional<std::string> variable = assignment.match(statements_[call].text);
+    return variable && statements_[call].connector.empty() &&
+           !has_statement(LogPattern("\\$\\?|(-[zn] +|case +)\"?\\$\\{?" + *variable + "|\\$\\{" +
+                                     *variable + ":?[-=]|\\$\\{?" + *variable + "}?\"? +(!?=|-)"));
+  };
+  const std::set<std::size_t> calls = named_calls_of(step);
+  return std::ranges::none_of(calls, is_tested) &&
+         (step.ignores_interrupt || discards_status_of(step) ||
+          std::ranges::any_of(calls, is_untested_substitution));
 }
 
 }  // namespace ordeal::tools

@@ -69,48 +69,91 @@ std::string difference_kind(const std::string& original, const std::string& twin
   return without_numbers(original) == without_numbers(twin) ? "different number" : "different text";
 }
 
+using FieldPath = std::vector<std::string>;  // The names of a field and of those around it.
+
 struct ResponseFields {
-  std::string value_of(const std::string& name) const {
-    return values.contains(name) ? values.at(name) : "";
+  std::string value_of(const FieldPath& path) const {
+    return values.contains(path) ? values.at(path) : "";
   }
 
-  // Returns true if `name` is beside fields with other types of value, unlike the key of a map. The
-  // types are words or numbers, quoted texts, lists and maps.
-  bool is_in_record(const std::string& name) const {
-    std::set<char> types;
-    for (const auto& [other, depth] : depths) {
-      const std::string& text = values.at(other);
-      const std::size_t first = text.find_first_not_of(" :=", text.find_first_of(":="));
-      const char c = first == text.npos ? 'a' : text[first];
-      if (depth == depths.at(name)) types.insert(is_word_character(c, "-") ? 'a' : c);
+  std::set<std::string> names_within(const FieldPath& parent) const {
+    std::set<std::string> names;
+    for (auto next = types.upper_bound(parent); next != types.end(); ++next) {
+      const FieldPath& path = next->first;
+      if (std::ranges::mismatch(parent, path).in1 != parent.end()) break;
+      names.insert(path[parent.size()]);
     }
-    return types.size() > 1;
+    return names;
   }
 
-  std::vector<std::string> names;     // In order, with N for their numbers.
-  std::map<std::string, int> depths;  // The number of braces around each name.
-  std::map<std::string, std::string>
-      values;  // The text up to the next name; "" precedes the first.
+  // Returns true if `parent` may be a map. Its values have one type, and unless the names of fields
+  // are known to vary, they are records with the same fields.
+  bool has_keys(const FieldPath& parent, bool do_names_vary) const {
+    std::set<char> inner_types;
+    std::set<std::set<std::string>> records;
+    const std::set<std::string> names = names_within(parent);
+    FieldPath path = parent;
+    path.emplace_back();
+    for (const std::string& name : names) {
+      path.back() = name;
+      inner_types.insert(types.at(path));
+      records.insert(names_within(path));
+    }
+    return inner_types.size() == 1 && (do_names_vary || (names.size() > 1 && records.size() == 1 &&
+                                                         records.begin()->size() > 1));
+  }
+
+  // Returns e.g. "user.id", without the names that may be data.
+  std::string stable_name(const FieldPath& path, bool do_names_vary) const {
+    std::vector<std::string> names;
+    for (auto name = path.begin(); name != path.end(); ++name) {
+      if (!has_keys({path.begin(), name}, do_names_vary)) names.push_back(*name);
+    }
+    return joined(names, ".");
+  }
+
+  std::vector<FieldPath> paths;             // In order, with N for the numbers in names.
+  std::map<FieldPath, std::string> values;  // The text up to the next name; {} precedes the first.
+  std::map<FieldPath, char> types;  // The quotation mark or bracket that begins a value, or 'a'.
 };
 
-ResponseFields fields_of(const std::string& response) {
+// Returns the length of the word, the quoted text or the character at the beginning of `text`.
+std::size_t token_size(std::string_view text) {
+  std::size_t size = 1;
+  if (text[0] == '"' || text[0] == '\'') {
+    while (size < text.size() && text[size] != text[0]) size += text[size] == '\\' ? 2 : 1;
+    return size < text.size() ? size + 1 : 1;
+  }
+  while (is_letter(text[0]) && size < text.size() && is_word_character(text[size], "_-")) ++size;
+  return size;
+}
+
+ResponseFields fields_of(std::string_view response) {
   static const LogPattern id(".*[0-9][A-Za-z-].*");
   ResponseFields fields;
-  std::string name;
-  int depth = 0;
-  for (auto begin = response.begin(); begin != response.end();) {
-    const auto end = std::find_if(begin + 1, response.end(), [&](char c) {
-      return !is_letter(*begin) || !is_word_character(c, "_-");
-    });
-    const std::string_view rest(end, response.end());
-    if (is_letter(*begin) && (rest.starts_with('=') || rest.starts_with(':') ||
-                              rest.starts_with("\":") || rest.starts_with("':"))) {
-      fields.names.push_back(name = without_numbers(id.replace_all({begin, end}, "0")));
-      fields.depths.emplace(name, depth);
+  FieldPath path;
+  std::vector<FieldPath> parents = {{}};  // One for each open brace.
+  while (!response.empty()) {
+    const std::string token(response.substr(0, token_size(response)));
+    response.remove_prefix(token.size());
+    const bool is_quoted = !is_letter(token[0]) && token.size() > 2;
+    if (is_quoted
+            ? response.starts_with(':')
+            : is_letter(token[0]) && (response.starts_with('=') || response.starts_with(':'))) {
+      const std::string name = is_quoted ? token.substr(1, token.size() - 2) : token;
+      path = parents.back();
+      path.push_back(without_numbers(id.replace_all(name, "0")));
+      fields.paths.push_back(path);
+      const std::size_t first = response.find_first_not_of(" :=");
+      const bool is_word = first == response.npos || is_word_character(response[first], "-");
+      fields.types.emplace(path, is_word ? 'a' : response[first]);
     }
-    depth += int{*begin == '{'} - int{*begin == '}'};
-    fields.values[name].append(begin, end);
-    begin = end;
+    if (token == "{") parents.push_back(path);
+    fields.values[path] += token;
+    if (token == "}" && parents.size() > 1) {
+      path = parents.back();
+      parents.pop_back();
+    }
   }
   return fields;
 }
@@ -119,8 +162,8 @@ ResponseFields fields_of(const std::string& response) {
 
 void FieldHistory::add(const std::string& response) {
   if (has_varied_) return;
-  const std::vector<std::string> listed = fields_of(response).names;
-  const std::set<std::string> names(listed.begin(), listed.end());
+  std::set<std::string> names;
+  for (const FieldPath& path : fields_of(response).paths) names.insert(joined(path, "."));
   if (names.empty()) return;
   has_varied_ = !names_.empty() && names != names_ &&
                 (std::ranges::includes(names, names_) || std::ranges::includes(names_, names));
@@ -132,23 +175,23 @@ std::vector<std::string> difference_kinds(const std::string& original, const std
   if (original.starts_with("fail")) return {"failure on the original"};
   if (twin.starts_with("fail")) return {"failure on the twin"};
   const ResponseFields expected = fields_of(original), actual = fields_of(twin);
-  const bool has_same_names = expected.names == actual.names;
-  std::set<std::string> names = {""};
+  const bool has_same_names = expected.paths == actual.paths;
+  std::set<FieldPath> paths = {{}};
   for (const ResponseFields* each : {&expected, &actual})
-    names.insert(each->names.begin(), each->names.end());
+    paths.insert(each->paths.begin(), each->paths.end());
   std::vector<std::string> kinds;
-  for (const std::string& name : names) {
-    const std::string first = expected.value_of(name), second = actual.value_of(name);
+  for (const FieldPath& path : paths) {
+    const std::string first = expected.value_of(path), second = actual.value_of(path);
     // The punctuation after a value depends on the next field.
     if (has_same_names ? first == second : values_of(first) == values_of(second)) continue;
-    const ResponseFields& owner = first.empty() ? actual : expected;
-    const bool is_named = !name.empty() && (!history.has_varied() || owner.is_in_record(name));
-    const std::string kind = difference_kind(first, second) + (is_named ? " in " + name : "");
+    const std::string name =
+        (first.empty() ? actual : expected).stable_name(path, history.has_varied());
+    const std::string kind = difference_kind(first, second) + (name.empty() ? "" : " in " + name);
     if (!contains(kinds, kind)) kinds.push_back(kind);
   }
   // If many names differ, they are probably data too.
   constexpr std::size_t kFieldsMax = 8;
-  const bool are_comparable = has_same_names || (!expected.names.empty() && !actual.names.empty() &&
+  const bool are_comparable = has_same_names || (!expected.paths.empty() && !actual.paths.empty() &&
                                                  kinds.size() <= kFieldsMax);
   return kinds.empty() || !are_comparable ? std::vector{difference_kind(original, twin)} : kinds;
 }

@@ -18,7 +18,7 @@ class FieldHistory {
   bool has_varied() const { return has_varied_; }
 
  private:
-  std::set<std::string> names_;  // Of the last response that had any.
+  std::set<std::string> names_;  // The fields of the last response with fields.
   bool has_varied_ = false;
 };
 
@@ -26,9 +26,9 @@ class FieldHistory {
 /// "failure on the twin", "missing on the twin", the same for the original, "different order",
 /// "different number" or "different text". Values such as `nil` and `null` count as missing.
 /// If both have named fields, as in JSON or "role=primary", returns a kind for each field that
-/// differs or that one of them lacks: "different text in role". It omits the name if that may be
-/// the key of a map: the `history` of the original has varied, and all values beside it have one
-/// type.
+/// differs or that one of them lacks: "different text in user.role". It omits a name that may be
+/// the key of a map: all values beside it have one type, and either the `history` of the original
+/// has varied, or they are records with the same fields.
 std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin,
                                           const FieldHistory& history = {});
 

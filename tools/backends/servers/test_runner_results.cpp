@@ -202,7 +202,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
              std::ranges::none_of(output.script_causes, &ExitCause::is_step) &&
              has_several_failed_checks(output.lines)) {
     withhold(
-        " has several failed checks, which its known failure cannot tell apart; begin the line "
+        " has several failed checks, which its known failure cannot distinguish; begin the line "
         "of each with `FAIL: `");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              (!output.script_causes.empty() || execution.steps->has_timed_out())) {

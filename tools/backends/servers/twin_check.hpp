@@ -98,7 +98,7 @@ class TwinCheck {
   Exchange last_success_{};
   std::size_t faults_at_success_ = 0;             // fault_count() at that time.
   std::size_t skipped_faults_ = 0;                // The most faults between two successes.
-  std::map<std::string, FieldHistory> fields_;    // Of the original, by the shape of the command.
+  std::map<std::string, FieldHistory> fields_;    // The original's, by command shape.
   std::optional<sim::Time> guarded_compared_at_;  // The last time; see is_guarded().
   bool have_responses_varied_ = false;
   bool has_response_with_data_ = false;

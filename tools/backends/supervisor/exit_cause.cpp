@@ -21,6 +21,8 @@ struct FramePatterns {
       "^(node:|<|/rustc/|library/|index "
       ")|/(lib/python[0-9.]*|node_modules|lib/ruby|gems|pkg/mod|\\.cargo)/|"
       "/go[-0-9.]*/src/[a-z]+/"};
+  LogPattern project_file{
+      "^(file://)?/(project|run/files/[0-9]+)/(\\./)?([^ ]*\\.(py|[cm]?js|ts|rb):.*)$"};
   LogPattern foreign_binary{
       "^(0x|ld-|lib(c|m|pthread|stdc\\+\\+|c\\+\\+(abi)?|gcc_s|[a-z]*san|python|node|uv|ruby|perl|"
       "php|lua|"
@@ -78,6 +80,14 @@ std::string bare_function(const std::string& symbol) {
       "namespace\\)::|::h[0-9a-f]{16}$|\\.(cold|part|isra|constprop|lto_priv|abi0)(\\..*)?$");
   const std::string name = noise.replace_all(symbol, "");
   return name.find(".(") != name.npos ? name : name.substr(0, name.find('('));
+}
+
+std::string without_folder(const std::string& path) { return path.substr(path.rfind('/') + 1); }
+
+// A script keeps its folder within the project. Other paths depend on the machine or the compiler.
+std::string short_location(const std::string& location) {
+  const std::vector<std::string> parts = frame_patterns().project_file.groups(location);
+  return parts.empty() ? without_folder(location) : parts[4];
 }
 
 // The frames within a panic of Go are those of deferred functions, which only report it.
@@ -235,7 +245,7 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   for (const SourceFrame& frame : frames) {
     if (!frame_patterns().foreign_location.match(frame.location) &&
         !frame_patterns().foreign_function.match(lower_case(frame.function)))
-      return SourceFrame{frame.function, frame.location.substr(frame.location.rfind('/') + 1)};
+      return SourceFrame{frame.function, short_location(frame.location)};
   }
   return std::nullopt;
 }
@@ -252,7 +262,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
   std::optional<SourceFrame> frame = responsible_frame(traceback);
   if (frame && frame->function.empty())
-    frame->function = frame->location.substr(0, frame->location.find(':'));
+    frame->function = without_folder(frame->location.substr(0, frame->location.find(':')));
   if (!frame) frame = responsible_frame(from_first_panic(native_frames(stack)));
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;

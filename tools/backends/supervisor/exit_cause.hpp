@@ -22,7 +22,7 @@ struct ExitCause {
 };
 
 /// Returns the first of `frames` that is outside libraries, interpreters and helpers such as
-/// `fatal`, without its folder.
+/// `fatal`, with a short location.
 std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames);
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of

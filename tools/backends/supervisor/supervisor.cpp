@@ -86,7 +86,6 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
       state_.log_offsets.emplace(path, 0);
   };
   command.keeps_last_stack = true;
-  process_output_.clear();
   command.on_wait = [this](int child) {
     if (is_starting()) awaited_children_.insert(child);
   };
@@ -112,6 +111,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
 
 void Supervisor::forget_output() {
   last_output_ = {};
+  process_output_.clear();
   for (auto& [path, offset] : state_.log_offsets)
     offset = host_->read_file(path).value_or("").size();
 }

@@ -96,7 +96,7 @@ class Supervisor {
   // A child that has failed during the start, or has succeeded after such a failure.
   struct EarlyExit {
     int id;
-    int newest_id;  // Of any process at that time.
+    int newest_id;  // The highest id of a process at that time.
     std::string command;
     bool is_fork;
     sim::process::ExitStatus status;

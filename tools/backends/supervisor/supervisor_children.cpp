@@ -55,13 +55,17 @@ void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   if (child.status.is_crash() && !(is_unsupported && is_starting() && child.ports.empty()))
     return report_child(child.status, text);
   const bool is_early = is_starting() || now - (child.ended - child.started) <= state_.last_ready;
-  const BugScope scope = is_early ? BugScope::rejected_input : BugScope::raised_errors;
-  const bool has_failed = is_unsupported || (!state_.is_shutting_down && !child.was_terminated &&
+  const BugScope scope = state_.is_shutting_down ? BugScope::programming_errors
+                         : is_early              ? BugScope::rejected_input
+                                                 : BugScope::raised_errors;
+  // Only a shutdown discards the errors that the process has survived before the signal.
+  const bool has_failed = is_unsupported || ((state_.is_shutting_down || !child.was_terminated) &&
                                              has_exited_by_bug(child.status, text, scope));
   if (!is_unsupported) crash_.reset();
   if (is_starting()) return note_early_exit(child, has_failed, text);
   if (!has_failed) return;
-  if (!is_shell_utility(child.parent_name)) return report_child(child.status, text);
+  if (!is_shell_utility(child.parent_name) || (state_.is_shutting_down && is_early))
+    return report_child(child.status, text);
   if (!child.ports.empty() || !is_early ||
       !(child.program.ignores_interrupt || is_unchecked(child)))
     return;
@@ -98,7 +102,7 @@ bool Supervisor::is_replaced(const EarlyExit& failure) const {
 }
 
 // A launcher may repeat a probe until that succeeds. One for a missing feature fails at every
-// start, and so also before the first fault. Forks have the same command, whatever they do.
+// start, and so also before the first fault. All forks have the same command line.
 bool Supervisor::is_probe(const EarlyExit& failure, bool is_ready) {
   const bool is_awaited = awaited_children_.contains(failure.id);
   const auto is_retry = [&](const EarlyExit& other) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 
 #include "tools/core/scenario/source_text.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -16,14 +17,14 @@ using Paths = std::vector<std::filesystem::path>;
 struct SiteLocation {
   std::string file;
   std::size_t line;
-  std::size_t begin, end;  // Of the line number in the site.
+  std::size_t begin, end;  // The position of the line number in the site.
 };
 
 std::vector<SiteLocation> locations_in(const std::string& site) {
   std::vector<SiteLocation> locations;
   for (std::size_t colon = 0; (colon = site.find(':', colon + 1)) != site.npos;) {
     const std::size_t end = std::min(site.find_first_not_of("0123456789", colon + 1), site.size());
-    const std::size_t begin = site.find_last_of(" ,/", colon) + 1;
+    const std::size_t begin = site.find_last_of(" ,", colon) + 1;
     const std::string file = site.substr(begin, colon - begin);
     if (end > colon + 1 && file.find('.') != file.npos && file.find(':') == file.npos &&
         site.rfind('[', colon) == site.npos)
@@ -53,12 +54,21 @@ Paths files_below(const std::filesystem::path& root, const std::string& name) {
   return files;
 }
 
+// The site of a script includes its folders, so a namesake in a subfolder is another file.
 Paths files_named(const std::string& name, const std::filesystem::path& folder) {
-  const Paths files = files_below(folder / ".", name);
-  return files.empty() ? files_below(".", name) : files;
+  Paths files = files_below(folder / ".", name);
+  if (files.empty()) files = files_below(".", name);
+  const std::string extension = std::filesystem::path(name).extension();
+  if (files.empty() || !contains({".py", ".js", ".cjs", ".mjs", ".ts", ".rb"}, extension))
+    return files;
+  const std::string first = files.front(), root = first.substr(0, first.size() - name.size());
+  std::erase_if(files, [&](const std::filesystem::path& file) {
+    return file != first && file.native().starts_with(root);
+  });
+  return files;
 }
 
-// Returns the lines without their indentation and their comments.
+// Returns the lines without their comments.
 std::vector<std::string> lines_of_source(const std::filesystem::path& file) {
   const bool has_hash_comments = contains({".py", ".rb", ".sh", ".pl"}, file.extension().string());
   std::vector<std::string> lines = split_at(read_file_or_empty(file), '\n');
@@ -68,7 +78,6 @@ std::vector<std::string> lines_of_source(const std::filesystem::path& file) {
                                           ? line.find(" #")
                                           : std::min(line.find(" //"), line.find(" /*"))));
     line.erase(line.find_last_not_of(" \t\r") + 1);
-    line.erase(0, line.find_first_not_of(" \t"));
   }
   return lines;
 }
@@ -104,16 +113,65 @@ std::vector<std::size_t> lines_with(const std::string& source,
   return found;
 }
 
+std::size_t indentation(const std::string& line) {
+  return std::min(line.find_first_not_of(" \t"), line.size());
+}
+
+// Returns the statement that begins at `line`, up to the end of its open brackets, as one line.
+std::string statement_at(std::size_t line, const std::vector<std::string>& lines) {
+  constexpr std::size_t kLinesMax = 12;
+  std::string text;
+  std::ptrdiff_t open = 0;
+  for (std::size_t i = line - 1; i < std::min(lines.size(), line - 1 + kLinesMax); ++i) {
+    text += (text.empty() || lines[i].empty() ? "" : " ") + lines[i].substr(indentation(lines[i]));
+    for (const char c : lines[i]) open += int{c == '(' || c == '['} - int{c == ')' || c == ']'};
+    if (open <= 0) break;
+  }
+  return text;
+}
+
 std::string unique_source(std::size_t line, const std::vector<std::string>& lines) {
   constexpr std::size_t kLinesMax = 8;
-  std::string source;
-  for (std::size_t first = line; first > 0 && line <= lines.size() && line - first < kLinesMax;
-       --first) {
-    if (significant_text(lines[first - 1]).empty()) continue;
-    source = lines[first - 1] + (source.empty() ? "" : '\n' + source);
-    if (lines_with(source, lines) == std::vector{line}) return source;
+  if (line == 0 || line > lines.size()) return "";
+  std::string source = statement_at(line, lines);
+  for (std::size_t first = line; lines_with(source, lines) != std::vector{line}; --first) {
+    if (first == 1 || line - first == kLinesMax) return "";
+    const std::string& before = lines[first - 2];
+    if (!before.empty()) source.insert(0, before.substr(indentation(before)) + '\n');
   }
-  return "";
+  return source;
+}
+
+// Counts the functions and classes around `line` that the subject or the cause of `pattern` names.
+int count_named_scopes(std::size_t line, const std::vector<std::string>& lines,
+                       const FailurePattern& pattern) {
+  std::string words = ' ' + pattern.subject + ' ' + pattern.cause + ' ';
+  std::ranges::replace_if(
+      words, [](char c) { return !is_word_character(c, "_"); }, ' ');
+  std::size_t depth = indentation(lines[line - 1]);
+  int count = 0;
+  for (std::size_t i = line - 1; i-- > 0;) {
+    const std::string& header = lines[i];
+    const std::size_t end = header.find('(');
+    if (end == header.npos || indentation(header) >= depth) continue;
+    depth = indentation(header);
+    const std::size_t begin = header.find_last_of(" \t*&:", end) + 1;
+    if (begin < end && words.find(' ' + header.substr(begin, end - begin) + ' ') != words.npos)
+      ++count;
+  }
+  return count;
+}
+
+// Returns the lines of `files` that have `source`. Among several, the function decides.
+std::vector<std::size_t> find_source(const std::string& source, const Paths& files,
+                                     const FailurePattern& pattern) {
+  std::map<int, std::vector<std::size_t>> by_scopes = {{0, {}}};
+  for (const std::filesystem::path& file : files) {
+    const std::vector<std::string> lines = lines_of_source(file);
+    for (const std::size_t line : lines_with(source, lines))
+      by_scopes[count_named_scopes(line, lines, pattern)].push_back(line);
+  }
+  return by_scopes.rbegin()->second;
 }
 
 }  // namespace
@@ -140,12 +198,7 @@ std::string follow_source(FailurePattern& pattern, const std::filesystem::path& 
       warning = "there is no file " + location.file + ", so \"source\" has no effect";
       continue;
     }
-    std::vector<std::size_t> found;
-    for (const std::filesystem::path& file : files) {
-      const std::vector<std::size_t> own = lines_with(pattern.source[i], lines_of_source(file));
-      found.insert(found.end(), own.begin(), own.end());
-    }
-    if (std::ranges::count(found, location.line) != 0) continue;
+    const std::vector<std::size_t> found = find_source(pattern.source[i], files, pattern);
     pattern.site.replace(location.begin, location.end - location.begin,
                          std::to_string(found.size() == 1 ? found.front() : 0));
     if (found.size() == 1) continue;

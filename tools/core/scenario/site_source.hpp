@@ -12,15 +12,15 @@
 namespace ordeal::tools {
 
 /// Returns FailurePattern::source for `site`, such as "db.py:41": for each of its locations, that
-/// line after as many earlier ones as make it unique in the file. Returns nothing if a file is
-/// missing, has a namesake, or repeats those lines, or if they are not UTF-8.
+/// statement after as many earlier lines as make it unique in the file. Returns nothing if a file
+/// is missing, has a namesake or repeats those lines, or if they are not UTF-8.
 std::vector<std::string> source_of_site(const std::string& site,
                                         const std::filesystem::path& folder);
 
-/// Sets the line numbers in `pattern.site` to those of `pattern.source`. Spaces, comments and the
-/// kind of quotation marks are ignored. If a file no longer has the code, or has it only at several
-/// other lines, the number becomes 0, which matches no failure. Returns a warning for that case and
-/// for a missing file, and otherwise an empty string.
+/// Sets the line numbers in `pattern.site` to those of `pattern.source`. Spaces, comments and
+/// punctuation are ignored. If a file no longer has the code, or has it several times even within
+/// the function that `pattern` names, the number becomes 0, which matches no failure. Returns a
+/// warning for that case and for a missing file, and otherwise an empty string.
 /// REQUIRES: `pattern.source` has count_locations() texts.
 std::string follow_source(FailurePattern& pattern, const std::filesystem::path& folder);
 
