@@ -92,6 +92,8 @@ TEST_CASE("the key of an exit looks past handlers to the original error") {
             .cause == "exit 1 in run (Error from RangeError in copy)");
   CHECK(exit_cause({1}, "FATAL -- : x\na.rb:3:in `copy'\na.rb:5:in `<main>'\n").cause ==
         "exit 1 in copy");
+  CHECK(exit_cause({1}, "Error: x\n    at f (/project/bin/../users/a.js:1:2)\n").site ==
+        "users/a.js:1:2");
   CHECK(exit_cause({255}, "no peer at lib/a.pl line 3.\n").site == "a.pl:3");
   for (const char* site : {"node+0x1", "node1+0x1", "c2+0x1", "java-store+0x1"})
     CHECK(exit_cause({0, SIGSEGV}, "", {{"compact()", site, ""}}).cause == "SIGSEGV in compact");

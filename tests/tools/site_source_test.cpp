@@ -33,7 +33,9 @@ TEST_CASE("a site follows its code through insertions and formatting") {
 
 TEST_CASE("the source of a site is valid text without comments") {
   const containers_test::TemporaryProject project;
-  project.write("db.py", "  half = total // 2  # rounds down\nfail('caf\xe9')\n");
+  project.write("db.py",
+                "  half = total // 2  # rounds down\nfail('caf\xe9')\nfail('a #(')\nb = 1\n");
+  CHECK(source_of_site("db.py:3", project.folder()) == std::vector<std::string>{"fail('a #(')"});
   CHECK(source_of_site("db.py:1", project.folder()) ==
         std::vector<std::string>{"half = total // 2"});
   CHECK(source_of_site("db.py:2", project.folder()).empty());

@@ -40,7 +40,9 @@ TEST_CASE("the keys of a map are not a part of the kind of difference") {
     return joined(difference_kinds(original, twin, history), ",");
   };
   CHECK(kind(R"(ok {"al":"a3"})", R"(ok {"al":"b3"})") == "different text in al");
-  CHECK(kind(R"(ok {"al":"a3","bo":"7d"})", R"(ok {"al":"a3"})") == "missing on the twin");
+  CHECK(kind(R"(ok {"al":"a3","bo":"7d"})", R"(ok {"al":"b3","bo":"7d"})") ==
+        "different text in al");
+  CHECK(kind(R"(ok {"al":"a3","bo":"7d","cy":"e"})", R"(ok {"al":"a3"})") == "missing on the twin");
   CHECK(kind(R"(ok {"n":"x","m":{"al":1,"bo":2}})", R"(ok {"n":"y","m":{"al":1,"bo":3}})") ==
         "different number in m,different text in n");
 }

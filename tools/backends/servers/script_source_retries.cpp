@@ -226,25 +226,39 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return !calls.empty() && std::ranges::all_of(calls, is_discarded);
 }
 
+// A function that gets the step as its arguments may test it, and so may any use of its output.
 bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   const auto is_condition = [this](std::size_t i) {
-    return !statements_[i].keyword.empty() || statements_[i].connector == "||";
+    return !statements_[i].keyword.empty() || statements_[i].connector == "||" ||
+           (i + 1 < statements_.size() && retry_patterns().status.match(statements_[i + 1].text));
   };
   const auto is_tested = [&](std::size_t call) {
     for (std::size_t i = call + 1; i < std::min(call + 3, statements_.size()); ++i) {
       if (statements_[i].text.starts_with("wait ") && is_condition(i)) return true;
     }
-    return is_condition(call);
+    const auto is_callee = [&](const Statement& each) {
+      return !each.function.empty() && statements_[call].text.starts_with(each.function + ' ');
+    };
+    return is_condition(call) || std::ranges::any_of(statements_, is_callee);
   };
-  // A script may test the output instead, as in `[ -z "$version" ]` or `${version:-1}`.
   const auto is_untested_substitution = [&](std::size_t call) {
     static const LogPattern assignment("([A-Za-z_0-9]+)=\"?\\$\\(");
-    const std::optional<std::string> variable = assignment.match(statements_[call].text);
-    return variable && statements_[call].connector.empty() &&
-           !has_statement(LogPattern("\\$\\?|(-[zn] +|case +)\"?\\$\\{?" + *variable + "|\\$\\{" +
-                                     *variable + ":?[-=]|\\$\\{?" + *variable + "}?\"? +(!?=|-)"));
+    const std::optional<std::string> name = assignment.match(statements_[call].text);
+    if (!name) return false;
+    const LogPattern with_default("\\$\\{" + *name + ":?[-=]");
+    return std::ranges::none_of(statements_, [&](const Statement& each) {
+      const bool decides =
+          !each.keyword.empty() || !each.connector.empty() || each.text.starts_with("case ");
+      return (decides && has_word(each.text, *name)) || with_default.match(each.text);
+    });
   };
-  const std::set<std::size_t> calls = named_calls_of(step);
+  const auto is_in_foreground = [this](std::size_t call) {
+    static const LogPattern background("[^>]&( |$)");
+    return !background.match(statements_[call].text);
+  };
+  std::set<std::size_t> calls = named_calls_of(step);  // Several commands may have one name.
+  if (step.ignores_interrupt && !std::ranges::all_of(calls, is_in_foreground))
+    std::erase_if(calls, is_in_foreground);
   return std::ranges::none_of(calls, is_tested) &&
          (step.ignores_interrupt || discards_status_of(step) ||
           std::ranges::any_of(calls, is_untested_substitution));

@@ -104,17 +104,20 @@ struct ResponseFields {
   }
 
   // Returns e.g. "user.id", without the names that may be data.
-  std::string stable_name(const FieldPath& path, bool do_names_vary) const {
+  std::string stable_name(const FieldPath& path, bool do_names_vary) {
     std::vector<std::string> names;
     for (auto name = path.begin(); name != path.end(); ++name) {
-      if (!has_keys({path.begin(), name}, do_names_vary)) names.push_back(*name);
+      const auto [parent, is_new] = is_map.try_emplace({path.begin(), name});
+      if (is_new) parent->second = has_keys(parent->first, do_names_vary);
+      if (!parent->second) names.push_back(*name);
     }
     return joined(names, ".");
   }
 
   std::vector<FieldPath> paths;             // In order, with N for the numbers in names.
   std::map<FieldPath, std::string> values;  // The text up to the next name; {} precedes the first.
-  std::map<FieldPath, char> types;  // The quotation mark or bracket that begins a value, or 'a'.
+  std::map<FieldPath, char> types;   // The quotation mark or bracket that begins a value, or 'a'.
+  std::map<FieldPath, bool> is_map;  // The results of has_keys().
 };
 
 // Returns the length of the word, the quoted text or the character at the beginning of `text`.
@@ -161,12 +164,12 @@ ResponseFields fields_of(std::string_view response) {
 }  // namespace
 
 void FieldHistory::add(const std::string& response) {
-  if (has_varied_) return;
+  if (has_varied()) return;
   std::set<std::string> names;
   for (const FieldPath& path : fields_of(response).paths) names.insert(joined(path, "."));
   if (names.empty()) return;
-  has_varied_ = !names_.empty() && names != names_ &&
-                (std::ranges::includes(names, names_) || std::ranges::includes(names_, names));
+  if (std::ranges::includes(names, names_) || std::ranges::includes(names_, names))
+    sizes_.insert(names.size());
   names_ = names;
 }
 
@@ -174,26 +177,26 @@ std::vector<std::string> difference_kinds(const std::string& original, const std
                                           const FieldHistory& history) {
   if (original.starts_with("fail")) return {"failure on the original"};
   if (twin.starts_with("fail")) return {"failure on the twin"};
-  const ResponseFields expected = fields_of(original), actual = fields_of(twin);
+  ResponseFields expected = fields_of(original), actual = fields_of(twin);
   const bool has_same_names = expected.paths == actual.paths;
   std::set<FieldPath> paths = {{}};
   for (const ResponseFields* each : {&expected, &actual})
     paths.insert(each->paths.begin(), each->paths.end());
-  std::vector<std::string> kinds;
+  std::set<std::string> kinds;
   for (const FieldPath& path : paths) {
     const std::string first = expected.value_of(path), second = actual.value_of(path);
     // The punctuation after a value depends on the next field.
     if (has_same_names ? first == second : values_of(first) == values_of(second)) continue;
     const std::string name =
         (first.empty() ? actual : expected).stable_name(path, history.has_varied());
-    const std::string kind = difference_kind(first, second) + (name.empty() ? "" : " in " + name);
-    if (!contains(kinds, kind)) kinds.push_back(kind);
+    kinds.insert(difference_kind(first, second) + (name.empty() ? "" : " in " + name));
   }
   // If many names differ, they are probably data too.
   constexpr std::size_t kFieldsMax = 8;
   const bool are_comparable = has_same_names || (!expected.paths.empty() && !actual.paths.empty() &&
                                                  kinds.size() <= kFieldsMax);
-  return kinds.empty() || !are_comparable ? std::vector{difference_kind(original, twin)} : kinds;
+  return kinds.empty() || !are_comparable ? std::vector{difference_kind(original, twin)}
+                                          : std::vector(kinds.begin(), kinds.end());
 }
 
 std::vector<std::string> state_difference(const std::string& before, const std::string& after) {

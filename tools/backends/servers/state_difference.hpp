@@ -15,11 +15,12 @@ std::vector<std::string> state_difference(const std::string& before, const std::
 class FieldHistory {
  public:
   void add(const std::string& response);
-  bool has_varied() const { return has_varied_; }
+  /// Returns true after three numbers of fields. An optional field gives only two.
+  bool has_varied() const { return sizes_.size() >= 3; }
 
  private:
   std::set<std::string> names_;  // The fields of the last response with fields.
-  bool has_varied_ = false;
+  std::set<std::size_t> sizes_;
 };
 
 /// Returns the kind of difference between two unequal responses, such as "ok 7" or "fail busy":

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 #include <map>
 #include <optional>
 
@@ -87,7 +88,8 @@ std::string without_folder(const std::string& path) { return path.substr(path.rf
 // A script keeps its folder within the project. Other paths depend on the machine or the compiler.
 std::string short_location(const std::string& location) {
   const std::vector<std::string> parts = frame_patterns().project_file.groups(location);
-  return parts.empty() ? without_folder(location) : parts[4];
+  return parts.empty() ? without_folder(location)
+                       : std::filesystem::path(parts[4]).lexically_normal().string();
 }
 
 // The frames within a panic of Go are those of deferred functions, which only report it.

@@ -45,7 +45,7 @@ Paths files_below(const std::filesystem::path& root, const std::string& name) {
          next.increment(error)) {
       const std::string inner_name = next->path().filename();
       if (next->is_directory(error) && !next->is_symlink(error) && !inner_name.starts_with('.') &&
-          !contains({"runs", "build", "node_modules", "venv"}, inner_name))
+          !contains({"runs", "build", "target", "node_modules", "venv"}, inner_name))
         inner.push_back(next->path());
     }
     std::ranges::sort(inner);
@@ -56,16 +56,31 @@ Paths files_below(const std::filesystem::path& root, const std::string& name) {
 
 // The site of a script includes its folders, so a namesake in a subfolder is another file.
 Paths files_named(const std::string& name, const std::filesystem::path& folder) {
+  const bool is_script = contains({".py", ".js", ".cjs", ".mjs", ".ts", ".rb"},
+                                  std::filesystem::path(name).extension().string());
+  std::error_code ignored;
+  if (is_script && is_regular_file(folder / name, ignored)) return {folder / name};
   Paths files = files_below(folder / ".", name);
   if (files.empty()) files = files_below(".", name);
-  const std::string extension = std::filesystem::path(name).extension();
-  if (files.empty() || !contains({".py", ".js", ".cjs", ".mjs", ".ts", ".rb"}, extension))
-    return files;
+  if (files.empty() || !is_script) return files;
   const std::string first = files.front(), root = first.substr(0, first.size() - name.size());
   std::erase_if(files, [&](const std::filesystem::path& file) {
     return file != first && file.native().starts_with(root);
   });
   return files;
+}
+
+// Returns `line` with underscores in place of its quoted texts.
+std::string without_texts(std::string line) {
+  char quote = 0;
+  for (std::size_t i = 0; i < line.size(); ++i) {
+    const char c = line[i];
+    if (quote == 0 && c != '"' && c != '\'') continue;
+    quote = quote == 0 ? c : c == quote ? '\0' : quote;
+    line[i] = '_';
+    if (c == '\\' && i + 1 < line.size()) line[++i] = '_';
+  }
+  return line;
 }
 
 // Returns the lines without their comments.
@@ -74,9 +89,10 @@ std::vector<std::string> lines_of_source(const std::filesystem::path& file) {
   std::vector<std::string> lines = split_at(read_file_or_empty(file), '\n');
   for (std::string& line : lines) {
     line.insert(0, " ");
-    line.resize(std::min(line.size(), has_hash_comments
-                                          ? line.find(" #")
-                                          : std::min(line.find(" //"), line.find(" /*"))));
+    const std::string code = without_texts(line);
+    const std::size_t comment =
+        has_hash_comments ? code.find(" #") : std::min(code.find(" //"), code.find(" /*"));
+    line.resize(std::min(line.size(), comment));
     line.erase(line.find_last_not_of(" \t\r") + 1);
   }
   return lines;
@@ -124,10 +140,11 @@ std::string statement_at(std::size_t line, const std::vector<std::string>& lines
   std::ptrdiff_t open = 0;
   for (std::size_t i = line - 1; i < std::min(lines.size(), line - 1 + kLinesMax); ++i) {
     text += (text.empty() || lines[i].empty() ? "" : " ") + lines[i].substr(indentation(lines[i]));
-    for (const char c : lines[i]) open += int{c == '(' || c == '['} - int{c == ')' || c == ']'};
-    if (open <= 0) break;
+    for (const char c : without_texts(lines[i]))
+      open += int{c == '(' || c == '['} - int{c == ')' || c == ']'};
+    if (open <= 0) return text;
   }
-  return text;
+  return lines[line - 1].substr(indentation(lines[line - 1]));
 }
 
 std::string unique_source(std::size_t line, const std::vector<std::string>& lines) {
