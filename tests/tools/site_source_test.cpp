@@ -28,6 +28,7 @@ TEST_CASE("a site follows its code through insertions and formatting") {
         "db.c:4 from db.c:2");
   CHECK(site_after_edit(without_column("db.c:1:7"), code, "\na(1);\n") == "db.c:2:*");
   CHECK(site_after_edit("db.c:1:7", code, "\na(1);\n") == "db.c:2:7");
+  CHECK(site_after_edit("db.c:1", "f(5'000);\n", "\nf(5'000);  // don't\n") == "db.c:2");
   CHECK(site_after_edit("db.c:1 [a.b:7]", code, "\na(1);\n") == "db.c:2 [a.b:7]");
 }
 

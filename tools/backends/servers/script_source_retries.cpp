@@ -228,18 +228,30 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
 
 // A function that gets the step as its arguments may test it, and so may any use of its output.
 bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
-  const auto is_condition = [this](std::size_t i) {
+  static const LogPattern background("[^>]&( |$)");
+  const auto is_in_foreground = [this](std::size_t i) {
+    return !background.match(statements_[i].text);
+  };
+  std::set<std::size_t> calls = named_calls_of(step);  // Several commands may have one name.
+  if (step.ignores_interrupt && !std::ranges::all_of(calls, is_in_foreground)) {
+    std::erase_if(calls, [&](std::size_t i) {
+      return is_in_foreground(i) && statements_[i].function.empty();
+    });
+  }
+  std::set<std::string> wrappers;  // The functions that do not name the step themselves.
+  for (const Statement& each : statements_) wrappers.insert(each.function);
+  for (const std::size_t call : calls) wrappers.erase(statements_[call].function);
+  const auto is_condition = [&](std::size_t i) {
     return !statements_[i].keyword.empty() || statements_[i].connector == "||" ||
-           (i + 1 < statements_.size() && retry_patterns().status.match(statements_[i + 1].text));
+           (i + 1 < statements_.size() && is_in_foreground(i) &&
+            retry_patterns().status.match(statements_[i + 1].text));
   };
   const auto is_tested = [&](std::size_t call) {
     for (std::size_t i = call + 1; i < std::min(call + 3, statements_.size()); ++i) {
       if (statements_[i].text.starts_with("wait ") && is_condition(i)) return true;
     }
-    const auto is_callee = [&](const Statement& each) {
-      return !each.function.empty() && statements_[call].text.starts_with(each.function + ' ');
-    };
-    return is_condition(call) || std::ranges::any_of(statements_, is_callee);
+    const std::string& text = statements_[call].text;
+    return is_condition(call) || wrappers.contains(text.substr(0, text.find(' ')));
   };
   const auto is_untested_substitution = [&](std::size_t call) {
     static const LogPattern assignment("([A-Za-z_0-9]+)=\"?\\$\\(");
@@ -252,13 +264,6 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
       return (decides && has_word(each.text, *name)) || with_default.match(each.text);
     });
   };
-  const auto is_in_foreground = [this](std::size_t call) {
-    static const LogPattern background("[^>]&( |$)");
-    return !background.match(statements_[call].text);
-  };
-  std::set<std::size_t> calls = named_calls_of(step);  // Several commands may have one name.
-  if (step.ignores_interrupt && !std::ranges::all_of(calls, is_in_foreground))
-    std::erase_if(calls, is_in_foreground);
   return std::ranges::none_of(calls, is_tested) &&
          (step.ignores_interrupt || discards_status_of(step) ||
           std::ranges::any_of(calls, is_untested_substitution));

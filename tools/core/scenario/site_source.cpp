@@ -75,7 +75,9 @@ std::string without_texts(std::string line) {
   char quote = 0;
   for (std::size_t i = 0; i < line.size(); ++i) {
     const char c = line[i];
-    if (quote == 0 && c != '"' && c != '\'') continue;
+    const bool is_in_number = c == '\'' && i > 0 && line[i - 1] >= '0' && line[i - 1] <= '9';
+    const bool opens = (c == '"' || c == '\'') && !is_in_number && line.find(c, i + 1) != line.npos;
+    if (quote == 0 && !opens) continue;
     quote = quote == 0 ? c : c == quote ? '\0' : quote;
     line[i] = '_';
     if (c == '\\' && i + 1 < line.size()) line[++i] = '_';
