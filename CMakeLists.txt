@@ -1,10 +1,11 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the C++ compiler for Release builds")
 project(ordeal VERSION 0.3.0 LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # No file imports a C++ module, and a scan would rule out unity builds.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include(GNUInstallDirs)
 
@@ -29,8 +30,8 @@ ordeal_library(sim Boost::context ${code_libraries})
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(runtime ordeal::protocols $<$<BOOL:${OpenSSL_FOUND}>:OpenSSL::SSL>)
-ordeal_library(tools ordeal::runtime ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
-  nlohmann_json::nlohmann_json backtrace)
+ordeal_library(tools ordeal::runtime ordeal::checkers ${yaml_cpp} SQLite3::SQLite3 CLI11::CLI11
+  nlohmann_json::nlohmann_json ${BACKTRACE_LIBRARY})
 if(ORDEAL_MODULES)
   add_executable(ordeal_modular)
 endif()

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <source_location>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,10 +49,10 @@ struct PropertyViolation {
   std::uint64_t event = 0;  ///< The index in the trace; 0 if unknown.
 };
 
-/// As a default argument, the source location of the caller. Clang 14 lacks std::source_location.
+/// As a default argument, the source location of the caller.
 struct CallSite {
-  explicit CallSite(const char* path = __builtin_FILE(), int number = __builtin_LINE())
-      : file(path), line(number) {}
+  explicit CallSite(std::source_location location = std::source_location::current())
+      : file(location.file_name()), line(static_cast<int>(location.line())) {}
   /// Returns e.g. "properties.cpp:120".
   std::string text() const;
 

@@ -1,5 +1,7 @@
 # Finds the libraries that Ordeal uses, and defines the targets ordeal_flags and ordeal_headers.
 
+include(${CMAKE_CURRENT_LIST_DIR}/ordeal-compiler.cmake)
+
 find_program(CCACHE ccache)
 if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   # Without this setting, ccache does not cache files that use a precompiled header.
@@ -22,10 +24,13 @@ endif()
 find_package(SQLite3 REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
-# libbacktrace is part of GCC's runtime package, which clang uses too.
+# libbacktrace is a C library. Debian ships it with its own GCC, but other builds of GCC leave it out.
 execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
-  OUTPUT_VARIABLE libbacktrace OUTPUT_STRIP_TRAILING_WHITESPACE)
-cmake_path(GET libbacktrace PARENT_PATH gcc_folder)
+  OUTPUT_VARIABLE own_archive OUTPUT_STRIP_TRAILING_WHITESPACE)
+cmake_path(GET own_archive PARENT_PATH own_folder)
+file(GLOB gcc_folders /usr/lib/gcc*/${CMAKE_SYSTEM_PROCESSOR}-linux-gnu/*)
+find_library(BACKTRACE_LIBRARY libbacktrace.a HINTS ${own_folder} ${gcc_folders} CMAKE_FIND_ROOT_PATH_BOTH REQUIRED)
+cmake_path(GET BACKTRACE_LIBRARY PARENT_PATH gcc_folder)
 find_file(BACKTRACE_HEADER backtrace.h HINTS ${gcc_folder}/include CMAKE_FIND_ROOT_PATH_BOTH REQUIRED)
 
 # The core does without these. `./dev` installs their packages before it builds a module that needs them,
@@ -74,7 +79,7 @@ endforeach()
 # The headers that any module may include.
 add_library(ordeal_headers INTERFACE)
 target_link_libraries(ordeal_headers INTERFACE Boost::headers)
-foreach(library IN ITEMS ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11 nlohmann_json::nlohmann_json)
+foreach(library IN ITEMS ${yaml_cpp} SQLite3::SQLite3 CLI11::CLI11 nlohmann_json::nlohmann_json)
   target_include_directories(ordeal_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>)
 endforeach()
 
@@ -86,9 +91,9 @@ target_compile_options(ordeal_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-psabi>  # silences a note about 64-byte alignment before gcc 4.6
   -fsigned-char  # as on x86-64; ARM64 would otherwise hash and compare bytes differently
   -ffp-contract=off)  # a fused multiply-add would give other digests on other machines
-# Since version 13, g++ reports any returned reference if an argument is a temporary, and the contents of an empty
-# std::optional within another. Both are false positives here.
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+# g++ reports any returned reference if an argument is a temporary, and the contents of an empty std::optional
+# within another. Both are false positives here.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(ordeal_flags INTERFACE -Wno-dangling-reference -Wno-maybe-uninitialized)
 endif()
 if(ORDEAL_SANITIZE)

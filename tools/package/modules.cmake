@@ -20,7 +20,7 @@ function(ordeal_library name)
   set_target_properties(ordeal_${name} PROPERTIES EXPORT_NAME ${name} LINKER_LANGUAGE CXX)
   target_include_directories(ordeal_${name} PUBLIC
     $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-  target_compile_features(ordeal_${name} PUBLIC cxx_std_20)
+  target_compile_features(ordeal_${name} PUBLIC cxx_std_23)
   target_link_libraries(ordeal_${name} PUBLIC ${ARGN} PRIVATE $<BUILD_INTERFACE:ordeal_flags>)
   install(TARGETS ordeal_${name} EXPORT ordeal COMPONENT library)
 endfunction()

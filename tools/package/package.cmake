@@ -75,7 +75,7 @@ configure_package_config_file(tools/package/ordeal-config.cmake.in
   INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${package_files}/ordeal-config-version.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${package_files}/ordeal-config.cmake ${package_files}/ordeal-config-version.cmake
-  tools/package/ordeal-tests.cmake DESTINATION ${package_dir} COMPONENT library)
+  tools/package/ordeal-compiler.cmake tools/package/ordeal-tests.cmake DESTINATION ${package_dir} COMPONENT library)
 install(CODE "set(SOURCE \"${PROJECT_SOURCE_DIR}\")
   set(FOLDER \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_INCLUDEDIR}\")" COMPONENT library)
 install(SCRIPT tools/package/install_headers.cmake COMPONENT library)
@@ -106,8 +106,8 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS "libpq5, libmariadb3, skopeo, umoci")  # for `sim record` and images
-# Projects that link the library need these; .github/actions/setup-ordeal installs them.
+# Projects that link the library need these, GCC 16 and CMake 4.4; .github/actions/setup-ordeal installs them.
 set(boost_context libboost-context${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)
-set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "bubblewrap, golang-go, g++, cmake, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libssl-dev, libcli11-dev, nlohmann-json3-dev, libzydis-dev, libdw-dev")
+set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "bubblewrap, golang-go, gcc, libc6-dev, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libssl-dev, libcli11-dev, nlohmann-json3-dev, libzydis-dev, libdw-dev")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
 include(CPack)

@@ -9,6 +9,9 @@ compile_sources(ordeal_main tools ${main_sources})
 add_executable(ordeal_cli $<TARGET_OBJECTS:ordeal_main>)
 set_target_properties(ordeal_cli PROPERTIES OUTPUT_NAME sim RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 target_link_libraries(ordeal_cli PRIVATE ordeal::tools ordeal_flags)
+if(NOT ORDEAL_SANITIZE)  # The C++ library of a distribution may be older than the compiler's.
+  target_link_options(ordeal_cli PRIVATE -static-libstdc++ -static-libgcc)
+endif()
 install(TARGETS ordeal_cli COMPONENT program)
 # Zydis has no static library, and its shared one has another name in each release. `sim` brings its own copy.
 if(ZYDIS_LIBRARY)
@@ -27,7 +30,8 @@ if(ORDEAL_MODULES)
   target_sources(ordeal_modular PRIVATE $<TARGET_OBJECTS:ordeal_main> $<TARGET_OBJECTS:ordeal_loader>)
   set_target_properties(ordeal_modular PROPERTIES
     OUTPUT_NAME sim-modular RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin ENABLE_EXPORTS ON)
-  target_link_libraries(ordeal_modular PRIVATE Boost::context ${yaml_cpp} SQLite::SQLite3 backtrace ${CMAKE_DL_LIBS})
+  target_link_libraries(ordeal_modular PRIVATE Boost::context ${yaml_cpp} SQLite3::SQLite3 ${BACKTRACE_LIBRARY}
+    ${CMAKE_DL_LIBS})
 endif()
 
 # In users' projects: line tables for the stacks of crashes, and stack frames of any size touch the guard

@@ -239,8 +239,7 @@ class Committer {
   template <class Vote>
   Decision tally(const TransactionId& transaction, const std::map<GroupIndex, Vote>& votes) {
     Decision decision{.committed = true};
-    for (const auto& entry : votes) {
-      const Vote& vote = entry.second;  // clang 14 rejects a structured binding in `requires`
+    for (const auto& [group, vote] : votes) {
       if (!vote.yes) return {};
       if constexpr (requires { vote.timestamp; })
         decision.timestamp = std::max(decision.timestamp, vote.timestamp);

@@ -75,7 +75,7 @@ std::span<const CourseLanguage> course_languages() {
                      "node.hpp",
                      {".cpp", ".hpp", ".h"},
                      "c++",
-                     R"(c++ -std=c++20 -O1 -Wall -pthread server.cpp -o "$output")",
+                     R"(c++ -std=c++23 -O1 -Wall -pthread server.cpp -o "$output")",
                      {"./.server"}},
       CourseLanguage{"go",
                      "server.go",

@@ -1,5 +1,5 @@
 # Example programs that link an installed Ordeal. `sim new` copies keeper/ and service/.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(ordeal_examples LANGUAGES CXX)
 enable_testing()
 

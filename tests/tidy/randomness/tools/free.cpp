@@ -5,4 +5,3 @@
   int d() { return rand() % 6; }
   std::mt19937 generator{std::random_device{}()};
   std::uniform_int_distribution<int> die(1, 6);
-auto rest = std::ranges::rotate(nodes, first);

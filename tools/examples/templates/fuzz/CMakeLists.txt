@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(fuzz LANGUAGES C CXX)
 find_package(ordeal REQUIRED)
 add_executable(fuzz fuzz.c)

@@ -1,5 +1,5 @@
 # Optional: runs the scenarios and the regressions with `cmake -B build && ctest --test-dir build`.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(keeper LANGUAGES NONE)
 
 find_program(SIM sim REQUIRED)
