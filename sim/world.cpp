@@ -266,7 +266,7 @@ const std::string& World::intern(std::string_view name) {
 
 void World::report_damage(NodeId node, DamagedFile file) {
   std::pair report{node, std::move(file)};
-  if (std::ranges::count(damaged_, report) == 0) damaged_.push_back(std::move(report));
+  if (!std::ranges::contains(damaged_, report)) damaged_.push_back(std::move(report));
 }
 
 void World::report_unhandled(const Node& node, const PayloadType& message) {

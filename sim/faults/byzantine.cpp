@@ -15,7 +15,7 @@ ActiveFault turn_byzantine(World& world, const std::vector<NodeId>& victims,
   announce(true);
   const auto has_acted = std::make_shared<bool>(false);
   world.watch<Misbehaved>([=](const Misbehaved&, Node& node) {
-    if (std::ranges::count(victims, node.id()) != 0) *has_acted = true;
+    if (std::ranges::contains(victims, node.id())) *has_acted = true;
   });
   return {[=] { announce(false); }, [=] { return *has_acted; }};
 }
@@ -25,7 +25,7 @@ FaultPointer byzantine_fault(const Target& target, ByzantineBehavior behavior) {
   const std::string behavior_name = boost::describe::enum_to_string(behavior, "");
   const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
     std::vector<NodeId> victims = context.resolve(target, name);
-    std::erase_if(victims, [&](NodeId id) { return std::ranges::count(context.nodes(), id) == 0; });
+    std::erase_if(victims, [&](NodeId id) { return !std::ranges::contains(context.nodes(), id); });
     if (victims.empty()) return {"make " + target_phrase(target) + " Byzantine: no matching node"};
     return {"make " + context.text(victims) + " Byzantine (" + behavior_name + ")",
             {victims, {}},

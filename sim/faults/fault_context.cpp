@@ -28,7 +28,7 @@ std::vector<std::string> values_of(World& world, const std::vector<NodeId>& node
   std::vector<std::string> values;
   for (const NodeId node : nodes) {
     const std::string& value = world.kernel().machine(node).*property;
-    if (std::ranges::count(values, value) == 0) values.push_back(value);
+    if (!std::ranges::contains(values, value)) values.push_back(value);
   }
   return values;
 }
@@ -125,8 +125,8 @@ std::vector<NodeId> FaultContext::others(const std::vector<NodeId>& nodes) const
   std::vector<NodeId> rest;
   for (NodeId node{0}; node.value < world_.node_count(); ++node.value) {
     const bool is_peer =
-        std::ranges::count(nodes_, node) > 0 || !world_.kernel().machine(node).group.empty();
-    if (is_peer && std::ranges::count(nodes, node) == 0) rest.push_back(node);
+        std::ranges::contains(nodes_, node) || !world_.kernel().machine(node).group.empty();
+    if (is_peer && !std::ranges::contains(nodes, node)) rest.push_back(node);
   }
   return rest;
 }

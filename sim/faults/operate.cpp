@@ -14,7 +14,7 @@ ActiveFault request_command(World& world, const std::vector<NodeId>& nodes,
   const auto has_succeeded = std::make_shared<bool>(false);
   world.watch<CommandSucceeded>([=, now = world.now()](const CommandSucceeded& event, Node& node) {
     *has_succeeded |= event.command == command && event.requested_at == now.time_since_epoch() &&
-                      std::ranges::count(nodes, node.id()) != 0;
+                      std::ranges::contains(nodes, node.id());
   });
   for (const NodeId node : nodes) world.node(node).emit(CommandRequested{command});
   return {.has_acted = [=] { return *has_succeeded; }};

@@ -94,7 +94,7 @@ class Draw final : public FaultDraw {
           nodes_, [this](const std::string& node) { return out_max(node) != 0; });
       const auto limit = is_hopeless ? no_minority : too_many_down;
       SkippedFault omitted{generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit};
-      if (std::ranges::count(skipped, omitted) == 0) skipped.push_back(std::move(omitted));
+      if (!std::ranges::contains(skipped, omitted)) skipped.push_back(std::move(omitted));
       return std::nullopt;
     }
     if (planned.trigger) planned.trigger->node = victim_;
@@ -135,9 +135,7 @@ class Draw final : public FaultDraw {
   // Returns the nodes of which a majority must stay available. One or two targets have no minority
   // of their own, so the cluster's applies, unless one of them is a client.
   const Names& counted_nodes() const {
-    const auto is_member = [&](const auto& node) {
-      return std::ranges::count(cluster_, node) != 0;
-    };
+    const auto is_member = [&](const auto& node) { return std::ranges::contains(cluster_, node); };
     const bool has_no_minority = generator_.minority_down && nodes_.size() < 3;
     return has_no_minority && std::ranges::all_of(nodes_, is_member) ? cluster_ : nodes_;
   }
@@ -157,7 +155,7 @@ class Draw final : public FaultDraw {
     }
     Names out;
     for (const std::string& other : counted_nodes()) {
-      if (std::ranges::count(victims, other) != 0) out.push_back(other);
+      if (std::ranges::contains(victims, other)) out.push_back(other);
     }
     return count_of_kind(layout_, out, node) + unknown <= out_max(node);
   }
@@ -169,11 +167,11 @@ class Draw final : public FaultDraw {
   bool can_take_down(const Names& victims, bool stops) const {
     return std::ranges::all_of(victims, [&](const std::string& node) {
       if (stops && is_stopped(node)) return false;
-      return std::ranges::count(nodes_, node) == 0 || is_within_limit(node, victims);
+      return !std::ranges::contains(nodes_, node) || is_within_limit(node, victims);
     });
   }
   bool is_allowed(std::size_t node, const std::vector<std::size_t>& chosen, bool stops) const {
-    if (std::ranges::count(chosen, node) != 0 || (stops && is_stopped(nodes_[node]))) return false;
+    if (std::ranges::contains(chosen, node) || (stops && is_stopped(nodes_[node]))) return false;
     Names victims = {nodes_[node]};
     for (const std::size_t other : chosen) victims.push_back(nodes_[other]);
     return is_within_limit(nodes_[node], std::move(victims));

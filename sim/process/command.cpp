@@ -17,7 +17,7 @@ std::string ExitStatus::text() const {
 bool ExitStatus::is_crash() const {
   constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGILL,  SIGFPE, SIGTRAP,
                               SIGABRT, SIGSYS, SIGXCPU, SIGXFSZ};
-  return std::ranges::count(kSignals, signal) != 0;
+  return std::ranges::contains(kSignals, signal);
 }
 
 std::string address_text(NodeId node) { return IpAddress::of(node, true).text(); }

@@ -20,7 +20,7 @@ std::optional<Address> Address::parse(std::string_view text) {
 }
 
 std::string Address::text() const {
-  const bool is_ipv6 = host.find(':') != std::string::npos;
+  const bool is_ipv6 = host.contains(':');
   return (is_ipv6 ? '[' + host + ']' : host) + ':' + std::to_string(port);
 }
 

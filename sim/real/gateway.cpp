@@ -283,7 +283,7 @@ void Gateway::check_handshake(FrameStream& stream, std::string_view body) {
     const std::vector<std::string> certified = stream.peer_names();
     for (std::uint32_t id = hello.first; id < hello.first + hello.count; ++id) {
       const std::string& name = world_.node({id}).name();
-      if (std::ranges::count(certified, name) != 0) continue;
+      if (std::ranges::contains(certified, name)) continue;
       throw MalformedInput("the peer claims to be " + name + ", but its certificate is for " +
                            names_text(certified));
     }

@@ -111,7 +111,7 @@ TlsCredentials::TlsCredentials(const TlsFiles& files, bool is_server)
 }
 
 void TlsCredentials::require_name(const std::string& node) const {
-  if (std::ranges::count(names_, node) != 0) return;
+  if (std::ranges::contains(names_, node)) return;
   throw SetupError(kBadCredentials, path_ + " is a certificate for " + names_text(names_) +
                                         "; expected one with the DNS name " + node);
 }

@@ -102,7 +102,7 @@ CodeFile::CodeFile(std::string name, Elf* elf, bool is_stable)
   }
   read_sections();
   const auto text = std::ranges::find(sections_, ".text", &Section::name);
-  const bool is_go = std::ranges::count(sections_, ".go.buildinfo", &Section::name) != 0;
+  const bool is_go = std::ranges::contains(sections_, ".go.buildinfo", &Section::name);
   for (const Section& section : sections_) {
     if (!is_go || text == sections_.end() || !go_functions_.empty()) break;
     if (section.name.ends_with(".gopclntab") || section.name == ".data.rel.ro")
@@ -279,7 +279,7 @@ std::pair<Address, Address> CodeFile::range_of(std::string_view function) const 
   const auto found = std::ranges::find(go_functions_, function, &GoFunction::name);
   if (found != go_functions_.end()) return {found->begin, found->end};
   // A program of Go without that table is too old to pass its values in registers.
-  if (std::ranges::count(sections_, ".go.buildinfo", &Section::name) != 0) return {};
+  if (std::ranges::contains(sections_, ".go.buildinfo", &Section::name)) return {};
   const auto symbol = std::ranges::find(function_symbols(), function, &FunctionSymbol::name);
   if (symbol == function_symbols().end()) return {};
   return {symbol->begin, symbol->end};

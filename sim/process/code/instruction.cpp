@@ -136,7 +136,7 @@ std::optional<std::vector<iovec>> accessed_memory(std::string_view code,
   Operands operands;
   if (ZYAN_FAILED(ZydisDecoderDecodeFull(&decoder(), code.data(), code.size(), &decoded,
                                          operands.data())) ||
-      std::ranges::count(kEnteringKernel, decoded.meta.category) != 0 ||
+      std::ranges::contains(kEnteringKernel, decoded.meta.category) ||
       decoded.mnemonic == ZYDIS_MNEMONIC_PUSHFQ || decoded.mnemonic == ZYDIS_MNEMONIC_POPFQ) {
     return std::nullopt;
   }

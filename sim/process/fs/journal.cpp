@@ -260,7 +260,7 @@ bool Journal::commit(const Sync& sync) {
     const auto involves_it = [&](const FolderChange& change) {
       const bool is_exchanged = change.is_exchange && change.before.number == extent.inode;
       return change.number <= covered && (change.entry == extent.inode || is_exchanged ||
-                                          std::ranges::count(change.folders, extent.inode) != 0);
+                                          std::ranges::contains(change.folders, extent.inode));
     };
     if (!is_ext4()) {
       commit_one_folder(extent.inode, covered);

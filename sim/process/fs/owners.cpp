@@ -48,7 +48,7 @@ bool change_owner(FileSystem& file_system, const Credentials& caller, const stru
   if (wanted.first == kKeepId) wanted.first = old.first;
   if (wanted.second == kKeepId) wanted.second = old.second;
   const bool is_own_group = wanted.second == old.second || wanted.second == caller.groups[1] ||
-                            std::ranges::count(caller.supplementary_groups, wanted.second) != 0;
+                            std::ranges::contains(caller.supplementary_groups, wanted.second);
   const bool is_own_file = old.first == caller.users[1] && wanted.first == old.first;
   if (!caller.is_privileged() && !(is_own_file && is_own_group)) return false;
   file_system.metadata.of(real).owner = wanted;

@@ -11,7 +11,7 @@ namespace {
 // Describes the file for which execve(2) of `program` has failed with ENOENT. If the program
 // exists, that is the interpreter of a script or the loader of an ELF file.
 std::string missing_file_text(System& system, const std::string& program) {
-  if (program.find('/') == std::string::npos) return program;
+  if (!program.contains('/')) return program;
   const Descriptor file =
       system.kernel.sandbox.open(system.file_system.absolute_path(program), O_RDONLY | O_NONBLOCK);
   char head[256] = {};

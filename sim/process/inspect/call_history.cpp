@@ -177,14 +177,14 @@ void CallHistory::record(System& system, const Thread& thread, Result result) tr
     *this = {};
     incarnation_ = incarnation;
   }
-  if (result == kNative && std::ranges::count(kCallsOnFoundFiles, thread.tracee.call_number()) != 0)
+  if (result == kNative && std::ranges::contains(kCallsOnFoundFiles, thread.tracee.call_number()))
     result = 0;
   std::optional<int> error;
   if (result != kNative) error = result < 0 ? static_cast<int>(-result) : 0;
   const bool has_failed = error.value_or(0) != 0;
-  if (has_failed && std::ranges::count(kRefusalErrors, *error) != 0)
+  if (has_failed && std::ranges::contains(kRefusalErrors, *error))
     return record_refusal(thread, *error);
-  if (has_failed && std::ranges::count(kPathErrors, *error) == 0) error = 0;
+  if (has_failed && !std::ranges::contains(kPathErrors, *error)) error = 0;
   visit_used_paths(thread, error.value_or(0) != 0, [&](const UsedPath& used) {
     // A path that has been removed on purpose is not missing.
     const bool is_removed = used.intent == PathIntent::remove && error != EROFS;
@@ -219,7 +219,7 @@ void CallHistory::record_path(const Thread& thread, int folder, std::string path
 // The arguments may be the reason unless the call is missing altogether, which futex(2) never is.
 void CallHistory::record_refusal(const Thread& thread, int error) {
   const CallRequest request = pending_call(thread);
-  if (std::ranges::count(kRoutineCalls, request.number) != 0) return;
+  if (std::ranges::contains(kRoutineCalls, request.number)) return;
   const bool is_missing = error == ENOSYS && request.number != SYS_futex;
   refusals_[is_missing ? call_name(request.number)
                        : call_pattern(thread, request) + " = " + ::strerrorname_np(error)] =

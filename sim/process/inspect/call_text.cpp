@@ -234,7 +234,7 @@ bool fills_buffer(std::uint64_t number) {
                                       SYS_getcwd,     SYS_readlink,   SYS_readlinkat, SYS_getdents,
                                       SYS_getdents64, SYS_getxattr,   SYS_lgetxattr,  SYS_fgetxattr,
                                       SYS_listxattr,  SYS_llistxattr, SYS_flistxattr};
-  return std::ranges::count(kCalls, number) != 0;
+  return std::ranges::contains(kCalls, number);
 }
 
 std::string call_text(const Thread& thread, const CallRequest& request,

@@ -31,7 +31,7 @@ ListedProcess described(System& system, const Thread& thread) {
           thread.id,
           std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored),
           process.job->command.is_pausable,
-          std::ranges::count(system.kernel.tasks.processes(), process.id, &Process::parent) != 0,
+          std::ranges::contains(system.kernel.tasks.processes(), process.id, &Process::parent),
           std::ranges::any_of(process.files, is_socket) &&
               std::ranges::any_of(system.kernel.tasks.threads(), waits)};
 }
@@ -64,8 +64,7 @@ std::optional<CrashedThread> crash_of(Thread& thread, int signal) {
 std::vector<ListedProcess> list_processes(Host& host) {
   std::vector<ListedProcess> listed;
   for (const Thread& thread : host.system().kernel.tasks.threads()) {
-    if (!thread.has_exited &&
-        std::ranges::count(listed, thread.process.id, &ListedProcess::id) == 0)
+    if (!thread.has_exited && !std::ranges::contains(listed, thread.process.id, &ListedProcess::id))
       listed.push_back(described(host.system(), thread));
   }
   return listed;
@@ -93,7 +92,7 @@ bool awaits_input(Host& host, JobId job) {
   return std::ranges::any_of(host.system().kernel.tasks.threads(), [job](const Thread& thread) {
     const Job& own = *thread.process.job;
     return own.id == job && thread.is_blocked &&
-           std::ranges::count(thread.wait.files, own.input_reader.lock()) != 0;
+           std::ranges::contains(thread.wait.files, own.input_reader.lock());
   });
 }
 

@@ -44,7 +44,7 @@ const MeasuredProgram& measure(const std::shared_ptr<CodeFile>& file) {
 bool is_measured(const CodeFile& file) {
   const std::string stem = file.name().substr(0, file.name().find_first_of(".0123456789"));
   return file.is_stable() && file.name().find(".so") == std::string::npos &&
-         std::ranges::count(kInterpreters, stem) == 0;
+         !std::ranges::contains(kInterpreters, stem);
 }
 
 // Rewrites the code in large pieces, because a call of ptrace for each function would take longer

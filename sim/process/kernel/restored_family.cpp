@@ -55,7 +55,7 @@ void signal_restored_family(GuestKernel& kernel, const Process& process, int wai
 
 bool answer_family_query(GuestKernel& kernel, Thread& thread) {
   const std::uint64_t number = thread.tracee.call_number();
-  if (std::ranges::count(kFamilyQueries, number) == 0) return false;
+  if (!std::ranges::contains(kFamilyQueries, number)) return false;
   const bool has_argument = number == SYS_getpgid || number == SYS_getsid;
   const auto id = has_argument ? static_cast<pid_t>(thread.tracee.arguments()[0]) : 0;
   const Process* subject = id != 0 ? kernel.tasks.find_process(id) : &thread.process;

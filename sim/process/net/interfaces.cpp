@@ -164,8 +164,7 @@ class NetlinkSocket final : public Socket {
   void describe_link(const nlmsghdr& request, std::string_view body) {
     int error = -ENODEV;
     for (const NetworkInterface& link : interfaces_of(network())) {
-      const bool is_named =
-          body.find(bytes_of(std::uint16_t{IFLA_IFNAME}) + link.name + '\0') != body.npos;
+      const bool is_named = body.contains(bytes_of(std::uint16_t{IFLA_IFNAME}) + link.name + '\0');
       if (!is_named && object_from<ifinfomsg>(body).ifi_index != link.index) continue;
       reply(request, RTM_NEWLINK, 0, link_message(link));
       error = 0;

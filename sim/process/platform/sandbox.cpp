@@ -207,7 +207,7 @@ void open_settings(Descriptor proc) {
 
 Sandbox::Sandbox(SandboxOptions options) : boot_folders_(options.boot_folders) {
   std::vector<Volume>& volumes = options.files.volumes;
-  if (options.files.image.empty() && std::ranges::count(volumes, kDataFolder, &Volume::path) == 0)
+  if (options.files.image.empty() && !std::ranges::contains(volumes, kDataFolder, &Volume::path))
     volumes.push_back({kDataFolder});
   std::ranges::stable_sort(volumes, {}, &Volume::path);  // A folder precedes those inside it.
   files_ = options.files;

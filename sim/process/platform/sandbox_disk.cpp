@@ -77,7 +77,7 @@ void Sandbox::find_devices() {
   }
   for (const auto& [folder, number] : kOwnFileSystems) {
     const struct stat status = link_status(outside_path(folder));
-    const bool is_volume = std::ranges::count(files_.volumes, folder, &Volume::path) != 0;
+    const bool is_volume = std::ranges::contains(files_.volumes, folder, &Volume::path);
     if (S_ISDIR(status.st_mode) && !is_volume) devices_.emplace(status.st_dev, number);
   }
 }
@@ -90,7 +90,7 @@ dev_t Sandbox::device_number(dev_t device) const {
 void Sandbox::clear_scratch_space() const {
   const auto clear = [this](const char* folder) {
     const struct stat status = link_status(outside_path(folder));
-    const bool is_volume = std::ranges::count(files_.volumes, folder, &Volume::path) != 0;
+    const bool is_volume = std::ranges::contains(files_.volumes, folder, &Volume::path);
     if (S_ISDIR(status.st_mode) && !is_volume)
       clear_folder(*this, outside_path(folder), status.st_dev);
   };

@@ -51,7 +51,7 @@ void show_host_folders(const FileLayout& files, const std::string& folder = "") 
   std::set<std::string> paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(kHostRoot + folder)) {
     const std::string path = folder + '/' + entry.path().filename().string();
-    if (std::ranges::count(kReplacedFolders, path) == 0 && !path.starts_with("/."))
+    if (!std::ranges::contains(kReplacedFolders, path) && !path.starts_with("/."))
       paths.insert(path);
   }
   for (const std::string& path : paths) {
@@ -95,8 +95,7 @@ void add_run_folders(const fs::path& configuration, std::set<std::string>& folde
     if (path.starts_with("/var/run/")) path.erase(0, path.find("/run/"));
     // Programs would conclude from the folders of systemd that it is running.
     const bool is_wanted = path.starts_with("/run/") && !path.starts_with("/run/systemd");
-    if ((type == "d" || type == "D") && is_wanted && path.find('%') == std::string::npos)
-      folders.insert(path);
+    if ((type == "d" || type == "D") && is_wanted && !path.contains('%')) folders.insert(path);
   }
 }
 

@@ -365,7 +365,7 @@ void Tracee::set_hardware_breakpoint(std::size_t slot, Address address) {
 }
 
 bool Tracee::has_hardware_breakpoint(Address address) const {
-  return std::ranges::count(hardware_breakpoints_, address) != 0;
+  return std::ranges::contains(hardware_breakpoints_, address);
 }
 
 // Returns the wait status of the next stop that the thread would also make without a log.

@@ -161,8 +161,8 @@ void SavedProcess::save_memory(Tracee& tracee, SavedFiles& files) {
     if (line.find('-') < line.find(' '))
       std::sscanf(line.c_str(), "%" SCNx64 "-%" SCNx64, &begin, &end);
     if (!line.starts_with("VmFlags:")) continue;
-    if (line.find(" dc") != std::string::npos) uncopied_.push_back({begin, end, false});
-    if (line.find(" wf") != std::string::npos) uncopied_.push_back({begin, end, true});
+    if (line.contains(" dc")) uncopied_.push_back({begin, end, false});
+    if (line.contains(" wf")) uncopied_.push_back({begin, end, true});
   }
 }
 

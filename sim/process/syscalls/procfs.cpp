@@ -30,9 +30,9 @@ bool is_hidden(const Location& at) { return at.kind == Kind::absent || at.kind =
 // Returns the absolute form of a path without following links, or nothing if it contains "..".
 std::string lexical_path(const Call& call, Fd folder, Path path) {
   std::string text = path.text();
-  if (text.empty() || text.find("..") != std::string::npos) return {};
+  if (text.empty() || text.contains("..")) return {};
   if (text.front() != '/') text = call.tracee.path_of(folder) + '/' + text;
-  if (text.find("//") != std::string::npos || text.find("/.") != std::string::npos)
+  if (text.contains("//") || text.contains("/."))
     text = std::filesystem::path(text).lexically_normal();
   if (text.ends_with('/')) text.pop_back();
   return text;

@@ -70,7 +70,7 @@ std::optional<Result> redirect_to_sdk_library(Call& call, const CallSpec& spec) 
   constexpr long kCalls[] = {SYS_access, SYS_faccessat, SYS_faccessat2, SYS_lstat, SYS_newfstatat,
                              SYS_open,   SYS_openat,    SYS_readlink,   SYS_stat,  SYS_statx};
   constexpr Address kNewPath = kScratchAddress + kPageBytes - 64;
-  if (!call.kernel.options.on_record || std::ranges::count(kCalls, spec.number) == 0) return {};
+  if (!call.kernel.options.on_record || !std::ranges::contains(kCalls, spec.number)) return {};
   std::array<std::uint64_t, 6> arguments = call.tracee.arguments();
   std::uint64_t& path = arguments[spec.parameters[0] == ParameterKind::path ? 0 : 1];
   if (path == 0 || call.tracee.read_string(path) != kSdkLibraryName) return {};

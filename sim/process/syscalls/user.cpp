@@ -34,7 +34,7 @@ Result sys_set_ids(Call& call, uid_t real, uid_t effective, uid_t saved) {
   Ids wanted = {real, effective, saved};
   for (std::size_t i = 0; i < wanted.size(); ++i) {
     if (wanted[i] == kKeepId) wanted[i] = (credentials.*kKind)[i];
-    if (!credentials.is_privileged() && std::ranges::count(credentials.*kKind, wanted[i]) == 0)
+    if (!credentials.is_privileged() && !std::ranges::contains(credentials.*kKind, wanted[i]))
       return -EPERM;
   }
   credentials.*kKind = wanted;
@@ -102,7 +102,7 @@ std::span<const CallSpec> user_calls() { return kUserCalls; }
 bool needs_simulated_users(long call_number) {
   constexpr long kCalls[] = {SYS_getuid,    SYS_geteuid,   SYS_getgid,   SYS_getegid,
                              SYS_getresuid, SYS_getresgid, SYS_setgroups};
-  return std::ranges::count(kCalls, call_number) != 0;
+  return std::ranges::contains(kCalls, call_number);
 }
 
 }  // namespace ordeal::sim::process

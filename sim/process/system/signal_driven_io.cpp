@@ -42,7 +42,7 @@ bool can_send_sigio(const File* file) {
 
 std::optional<Result> control_sigio(Call& call, File* file, int command, std::uint64_t argument) {
   constexpr int kCommands[] = {F_GETOWN, F_GETOWN_EX, F_GETSIG, F_SETOWN, F_SETOWN_EX, F_SETSIG};
-  if (std::ranges::count(kCommands, command) == 0) return std::nullopt;
+  if (!std::ranges::contains(kCommands, command)) return std::nullopt;
   if (!can_send_sigio(file)) return kNative;  // The kernel stores a setting that has no effect.
   const Pointer<f_owner_ex> owner(call.tracee, argument);
   switch (command) {

@@ -50,7 +50,7 @@ struct Task {
 int end_of(ForkedTask process) {
   const int signal = process.wait().signal;
   const std::array useless = {SIGINT, SIGTERM, SIGKILL, SIGPROF};
-  return std::ranges::count(useless, signal) > 0 ? signal : 0;
+  return std::ranges::contains(useless, signal) ? signal : 0;
 }
 
 // Executes the run in a worker process, and performs that worker's share of the continuations from

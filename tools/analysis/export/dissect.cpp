@@ -120,7 +120,7 @@ class DissectedPacket {
     // The fields have neither the nulls of a reply nor the order of elements of different types.
     const bool is_array_reply =
         payload.starts_with('*') && text("_ws.col.info").starts_with("Response");
-    if (protocol == "RESP" && (is_array_reply || payload.find("$-1\r") != std::string::npos))
+    if (protocol == "RESP" && (is_array_reply || payload.contains("$-1\r")))
       return {protocol, printable(payload)};
     // Wireshark 4.4 repeats the URI in the response.
     if (values("http.request.method").empty()) fields_.erase("http_request_uri");

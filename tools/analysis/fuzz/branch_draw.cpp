@@ -28,7 +28,7 @@ sim::Duration reaction_time(const Scenario& scenario) {
 void draw_slow_network(const Chooser& choose, const FaultSpace& space, sim::Time begin,
                        Scenario& scenario) {
   const sim::Duration delay = std::min(space.time_scale, space.client_timeout) / 50;
-  if (std::ranges::count(space.faults, "slow", &protocols::FuzzFault::kind) == 0 ||
+  if (!std::ranges::contains(space.faults, "slow", &protocols::FuzzFault::kind) ||
       delay < 2 * scenario.network.latency.middle() || !choose.chance("slow_network", 35))
     return;
   sim::PlannedFault& slow = scenario.faults.emplace_back();
@@ -106,7 +106,7 @@ void draw_branch(const Chooser& choose, const FuzzTemplate& base, FaultSpace spa
   if (!base.is_fixed("time.recover"))
     scenario.recovery_time = std::max<sim::Duration>(unit / 20, milliseconds(20));
   const bool has_maintenance =
-      std::ranges::count(space.faults, sim::kOperateKind, &protocols::FuzzFault::kind) != 0 &&
+      std::ranges::contains(space.faults, sim::kOperateKind, &protocols::FuzzFault::kind) &&
       trunk.chance("maintenance", 40);
   leave_trunk();
   const Episode episode = draw_episode(choose / "faults", "f1", space, point, scenario.faults);

@@ -38,7 +38,7 @@ class EpisodeDraw {
       const auto count = std::ranges::count_if(earlier_, has_kind) +
                          std::ranges::count_if(episode_.faults, has_kind);
       if (form->count_max && static_cast<std::size_t>(count) >= *form->count_max) continue;
-      if (only_sure && std::ranges::count(kSureKinds, form->kind) == 0) continue;
+      if (only_sure && !std::ranges::contains(kSureKinds, form->kind)) continue;
       weighted.insert(weighted.end(), static_cast<std::size_t>(form->weight), form);
     }
     return weighted;
@@ -58,7 +58,7 @@ class EpisodeDraw {
     Names roles = space_.vocabulary.roles;
     if (target != "role" || roles.empty() || form.count_max)
       return sim::Target::of_node(own.text("node", nodes));
-    if (std::ranges::count(roles, "leader") != 0) roles.insert(roles.end(), 3, "leader");
+    if (std::ranges::contains(roles, "leader")) roles.insert(roles.end(), 3, "leader");
     return sim::Target::of_role(own.text("role", roles));
   }
 
@@ -95,7 +95,7 @@ class EpisodeDraw {
     if (!planned.fault) return;
     if (!draw.is_permanent()) planned.lasts = draw_length(own, form);
     const bool may_miss = target.kind == sim::Target::Kind::role && target.name != "leader";
-    is_sure_to_act_ |= !may_miss && std::ranges::count(kSureKinds, form.kind) != 0;
+    is_sure_to_act_ |= !may_miss && std::ranges::contains(kSureKinds, form.kind);
     if (is_damage) add_restart(own, target, planned);
     append(planned);
     if (form.kind == "operate") repeat(own, std::move(planned));
@@ -132,7 +132,7 @@ class EpisodeDraw {
   // Damage has an effect only when a restart reads it, and a running server might overwrite it.
   // Most servers read their data only as the leader, so all may restart and elect a new one.
   void add_restart(const Chooser& own, const sim::Target& target, sim::PlannedFault& damage) {
-    const bool may_kill = std::ranges::count(space_.faults, "kill", &FuzzFault::kind) != 0;
+    const bool may_kill = std::ranges::contains(space_.faults, "kill", &FuzzFault::kind);
     const FuzzFault form{"restart",
                          own.text("restart", {"shutdown", may_kill ? "kill" : "shutdown"})};
     const bool restarts_all = space_.may_target_all && own.chance("restarts_all", 60);

@@ -119,7 +119,7 @@ class Pattern {
     if (targets_trigger_node_) return {Kind::trigger_node, ""};
     if (targets_ == "role" && !space_.vocabulary.roles.empty()) {
       Names roles = space_.vocabulary.roles;
-      if (std::ranges::count(roles, "leader") != 0) roles.insert(roles.end(), 3, "leader");
+      if (std::ranges::contains(roles, "leader")) roles.insert(roles.end(), 3, "leader");
       return sim::Target::of_role(choose_.text("target_role", roles));
     }
     if (!space_.domains.empty() && !form.count_max && choose_.chance("targets_domains", 50)) {
@@ -168,7 +168,7 @@ class Pattern {
     if (!draw.is_permanent()) planned.lasts = own.between("lasts", lasts_max_ / 5, lasts_max_);
     ++plan_.counts[&form];
     plan_.is_sure_to_act |= !planned.trigger && target.kind != sim::Target::Kind::role &&
-                            std::ranges::count(kSureKinds, form.kind) != 0;
+                            std::ranges::contains(kSureKinds, form.kind);
     plan_.faults.push_back(std::move(planned));
   }
 

@@ -171,7 +171,7 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
   const auto& faults = fuzzer.fuzz_spec().faults;
   if (is_external && base.fault_kinds.empty() && !contains(base.scenario.fuzz.without, "crash") &&
       !base.is_fixed("faults") &&
-      std::ranges::count(faults, "crash", &protocols::FuzzFault::kind) == 0) {
+      !std::ranges::contains(faults, "crash", &protocols::FuzzFault::kind)) {
     const std::string reason = base.scenario.server_traits().has_twin
                                    ? "a twin gets only the faults that are named"
                                    : "the programs sync no files";

@@ -199,8 +199,7 @@ class FuzzTargetReader {
 
   void warn_of_power_cuts(FuzzTemplate base) {
     const auto has_crashes = [&] {
-      return std::ranges::count(fuzz_spec_of(base).faults, "crash", &protocols::FuzzFault::kind) !=
-             0;
+      return std::ranges::contains(fuzz_spec_of(base).faults, "crash", &protocols::FuzzFault::kind);
     };
     if (base.is_fixed("faults") || !base.observed.writes_files || !has_crashes()) return;
     base.observed.writes_files = false;
@@ -258,7 +257,7 @@ class FuzzTargetReader {
                                         " cannot be read: expected " + bad.expected);
       }
       std::erase_if(unused, [&](const std::string& name) {
-        return std::ranges::count(drawn.unused_overrides, name) == 0;
+        return !std::ranges::contains(drawn.unused_overrides, name);
       });
       std::erase_if(ineffective, [&](const std::string& name) {
         return are_prerequisites_met(drawn.scenario, *base.spec, name);

@@ -56,7 +56,7 @@ Names kinds_named_in(const Scenario& scenario) {
 void select_kinds(const Names& kinds, std::vector<FuzzFault>& faults) {
   std::erase_if(faults, [&](const FuzzFault& form) { return !contains(kinds, form.kind); });
   for (const std::string& kind : kinds) {
-    if (std::ranges::count(faults, kind, &FuzzFault::kind) == 0) faults.push_back({kind, kind, 2});
+    if (!std::ranges::contains(faults, kind, &FuzzFault::kind)) faults.push_back({kind, kind, 2});
   }
 }
 
@@ -73,7 +73,7 @@ void add_server_forms(const Scenario& scenario, bool selects_kinds,
   std::erase_if(faults, [](const FuzzFault& form) { return form.kind == sim::kOperateKind; });
   for (const DeclaredNames::Command& command : scenario.backend->declared_names().commands) {
     const std::string name = "operate_" + command.name;
-    if (std::ranges::count(faults, name, &FuzzFault::name) == 0)
+    if (!std::ranges::contains(faults, name, &FuzzFault::name))
       faults.push_back({name, sim::kOperateKind, 8, {{"command", command.name}}});
   }
   if (!scenario.fuzz.damage.empty())
@@ -169,7 +169,7 @@ std::optional<std::string> find_setting_mismatch(const FuzzSpec& fuzz,
   for (const protocols::FuzzCondition& condition : conditions) {
     if (condition.key == protocols::kNeedsWorkload || condition.key == protocols::kNeedsCommand)
       continue;
-    if (std::ranges::count(spec.settings, condition.key, &protocols::SettingSpec::name) == 0) {
+    if (!std::ranges::contains(spec.settings, condition.key, &protocols::SettingSpec::name)) {
       return "a condition names the unknown setting " + condition.key;
     }
   }
@@ -331,7 +331,7 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
 
 std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,
                                          const protocols::ProtocolSpec& spec) {
-  if (fuzz.nodes.empty() || std::ranges::count(fuzz.nodes, 0U) != 0) {
+  if (fuzz.nodes.empty() || std::ranges::contains(fuzz.nodes, 0U)) {
     return "`nodes` must list positive cluster sizes";
   }
   if (fuzz.run_time <= sim::Duration::zero()) return "`run_time` must be positive";
@@ -353,7 +353,7 @@ std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,
     }
   }
   for (const auto& [name, sizes] : fuzz.group_sizes) {
-    if (std::ranges::count(spec.groups, name, &protocols::NodeGroupSpec::name) == 0)
+    if (!std::ranges::contains(spec.groups, name, &protocols::NodeGroupSpec::name))
       return "there is no group " + name;
     if (sizes.empty()) return "the group " + name + " has no sizes";
   }

@@ -47,8 +47,7 @@ Names nodes_for(const protocols::FuzzFault& form, const FaultSpace& space) {
     if (each.name == command->second)
       nodes.insert(nodes.end(), each.nodes.begin(), each.nodes.end());
   }
-  std::erase_if(nodes,
-                [&](const auto& node) { return std::ranges::count(space.nodes, node) == 0; });
+  std::erase_if(nodes, [&](const auto& node) { return !std::ranges::contains(space.nodes, node); });
   return nodes;
 }
 

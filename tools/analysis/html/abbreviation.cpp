@@ -23,7 +23,7 @@ struct TextPart {
     for (bool is_quoted = false; end < text.size(); ++end) {
       if (text[end] == '"') is_quoted = !is_quoted;
       if (is_quoted && text[end] == '\\' && end + 1 < text.size()) ++end;
-      if (is_quoted || stops.find(text[end]) == stops.npos) continue;
+      if (is_quoted || !stops.contains(text[end])) continue;
       const std::size_t next = text.find_first_of("[]{", end + 1);
       if (text[end] != '[' || next == text.npos || text[next] != ']') break;
       end = next;

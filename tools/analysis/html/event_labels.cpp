@@ -31,8 +31,7 @@ std::string without_timestamp(const std::string& line) {
   constexpr std::string_view kMonths = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec";
   std::size_t end = 0;
   for (const std::string& word : split_at(line, ' ')) {
-    const bool has_text =
-        std::ranges::count_if(word, is_letter) > 2 && kMonths.find(word) == kMonths.npos;
+    const bool has_text = std::ranges::count_if(word, is_letter) > 2 && !kMonths.contains(word);
     if (has_text || end > kPrefixMax) break;
     end += word.size() + 1;
     if (std::ranges::count(word, ':') >= 2 && end < line.size()) return line.substr(end);
@@ -92,7 +91,7 @@ EventLabels::EventLabels(const FailedRun& run, const checkers::Report* report) :
 
 void EventLabels::follow_values(const std::string& text, std::size_t length_min) {
   for (const std::string& word : words_in(text)) {
-    const bool is_node = std::ranges::count(run_.result.node_names, word) != 0;
+    const bool is_node = std::ranges::contains(run_.result.node_names, word);
     if (word.size() >= length_min && word.find_first_of("0123456789") != word.npos && !is_node)
       witness_values_.insert(word);
   }
@@ -180,7 +179,7 @@ std::string EventLabels::of(const sim::TraceEvent& event, std::size_t columns) c
   };
   const std::string label = abbreviated(text, columns, importance);
   const std::string value = witness_value_in(event);
-  if (label.find(value) != std::string::npos) return label;
+  if (label.contains(value)) return label;
   // Text without fields is cut in the middle, so that the value remains.
   const std::size_t at = text.find(value);
   const std::size_t start = std::min(at, text.find(' ', at - std::min(at, columns / 4)));

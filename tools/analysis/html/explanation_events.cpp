@@ -136,7 +136,7 @@ class EventSearch : FailedRunEvents {
             end_of(own) <= instant(other.invoked_ns))
           continue;
         for (const std::string& word : words_of(other)) {
-          if (std::ranges::count(words, word) != 0) common.insert(word);
+          if (std::ranges::contains(words, word)) common.insert(word);
         }
       }
       if (!common.empty()) rank_requests(own, common);
@@ -215,7 +215,7 @@ class EventSearch : FailedRunEvents {
       const std::string line = strip_digits(lower_case(event(i).payload.get<Log>().line));
       if (is_during_witness(event(i).time)) ranks_.add(i, kMessage + 1 + concurrent++ / 2);
       if (!patterns.emplace(event(i).node, line).second && lines > 1) continue;
-      const auto has = [&](const char* word) { return line.find(word) != std::string::npos; };
+      const auto has = [&](const char* word) { return line.contains(word); };
       ranks_.add(i, kMessage + 2 * (std::ranges::any_of(kProblems, has) ? problems++ : lines++));
     }
   }

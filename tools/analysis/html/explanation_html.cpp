@@ -80,7 +80,7 @@ std::string save_diagram_link(const Explanation& explanation, const std::string&
   std::string url = "data:image/svg+xml,";
   for (const char letter : sequence_diagram_file(explanation)) {
     const auto byte = static_cast<unsigned char>(letter);
-    if (byte >= ' ' && byte < 0x7f && kReserved.find(letter) == std::string_view::npos) {
+    if (byte >= ' ' && byte < 0x7f && !kReserved.contains(letter)) {
       url += letter;
     } else {
       url += {'%', kHex[byte >> 4], kHex[byte & 15]};

@@ -60,7 +60,7 @@ class ServiceSpans {
   std::string service_of(sim::NodeId node) const {
     const std::string& name = run_.result.node_names[node.value];
     for (const ProtocolGroup& group : run_.scenario.groups) {
-      if (std::ranges::count(group.nodes, name) != 0) return group.name;
+      if (std::ranges::contains(group.nodes, name)) return group.name;
     }
     return node.value < run_.scenario.nodes.size() ? name : "client";
   }

@@ -16,7 +16,7 @@ void lose_only(const std::vector<DiskLoss>& losses, const Scenario& scenario,
   using sim::process::kept_decision;
   overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
   for (auto& [name, value] : overrides) {
-    if (name.find("/power_cut/") != std::string::npos) value = "true";
+    if (name.contains("/power_cut/")) value = "true";
   }
   overrides[sim::process::kKeepUnsyncedDecision] = "true";
   for (const auto& [node, cut_at, event, change] : losses) {
@@ -31,7 +31,7 @@ bool is_among(const std::vector<DiskLoss>& losses, const DiskLoss& loss) {
     return std::tie(each.node, each.change.cut, each.change.age, each.change.kind,
                     each.change.path);
   };
-  return std::ranges::count(losses, identity(loss), identity) != 0;
+  return std::ranges::contains(losses, identity(loss), identity);
 }
 
 class LossReducer {

@@ -29,8 +29,7 @@ std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const 
   if (!result.failure || result.failure->crash_slice == 0) return faults;
   for (const sim::PlannedFault& planned : result.choices.plan) {
     const bool is_due = !planned.at || *planned.at + result.setup_time <= result.failure->time;
-    const bool has_begun =
-        std::ranges::count(result.faults, planned.id, &sim::FaultRecord::id) != 0;
+    const bool has_begun = std::ranges::contains(result.faults, planned.id, &sim::FaultRecord::id);
     if (is_due && !has_begun) faults.push_back(planned);
   }
   return faults;
@@ -106,7 +105,7 @@ Scenario without_faults(Scenario scenario,
   });
   const std::vector<std::string> kept = fault_ids(scenario);
   std::erase_if(scenario.steps, [&](const Step& step) {
-    return step.kind == StepKind::end && std::ranges::count(kept, step.name) == 0;
+    return step.kind == StepKind::end && !std::ranges::contains(kept, step.name);
   });
   return scenario;
 }

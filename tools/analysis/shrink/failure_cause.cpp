@@ -212,7 +212,7 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
   seeded.randomness = sim::Randomness::drawn;
   bool has_choices = false;
   for (const sim::DecisionRecord& decision : listed.choices.decisions) {
-    if (decision.name.find("/random/") == std::string::npos) {
+    if (!decision.name.contains("/random/")) {
       seeded.overrides.emplace(decision.name, decision.value);
     } else if (!decision.overridden) {
       has_choices = true;
@@ -257,7 +257,7 @@ Scenario FailureCause::with_passable_checks(Scenario counterexample,
     // The language has no name for all safety properties, so the violated ones are listed.
     for (const RunRecord::CheckSummary& violated : record.checks) {
       if (violated.code != kPropertyCode || liveness_checks_.contains(violated.name) ||
-          std::ranges::count(kept, violated.name, &Check::name) != 0) {
+          std::ranges::contains(kept, violated.name, &Check::name)) {
         continue;
       }
       kept.push_back(check);

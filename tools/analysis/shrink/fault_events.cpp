@@ -18,7 +18,7 @@ std::optional<sim::Trigger> trigger_at(const Scenario& scenario, const sim::Trac
   if (event.node.value >= scenario.nodes.size()) return std::nullopt;
   const auto named = [&](Kind kind, std::string_view name, const std::vector<std::string>& known) {
     const bool is_known = known.empty() || scenario.server_traits().is_traced ||
-                          std::ranges::count(known, sim::unqualified(name)) != 0;
+                          std::ranges::contains(known, sim::unqualified(name));
     const sim::Trigger trigger{kind, std::string(name), scenario.nodes[event.node.value]};
     return is_known ? std::optional(trigger) : std::nullopt;
   };
@@ -47,7 +47,7 @@ std::vector<std::vector<const TriggerEvent*>> events_before(const ObservedRun& r
   for (auto event = std::ranges::upper_bound(run.events, since, {}, &TriggerEvent::time);
        event != run.events.end() && event->index < fault.began_event; ++event) {
     if (event->is_log_line && !has_log_lines) continue;
-    if (!victims.empty() && std::ranges::count(victims, event->node) == 0) continue;
+    if (!victims.empty() && !std::ranges::contains(victims, event->node)) continue;
     const auto& [kind, name, node, count] = event->trigger;
     const auto [position, is_new] = positions.try_emplace({kind, name, node}, lists.size());
     if (is_new) lists.emplace_back();

@@ -109,8 +109,8 @@ bool keeps_witness(const RunRecord& original, const RunRecord& other, sim::Time 
   using Summary = RunRecord::OperationSummary;
   return std::ranges::all_of(witness_for(original.key, original), [&](const Summary& each) {
     return each.invoked_ns >= time.time_since_epoch().count() ||
-           std::ranges::count(witness_for(original.key, other), each.operation,
-                              &Summary::operation) != 0;
+           std::ranges::contains(witness_for(original.key, other), each.operation,
+                                 &Summary::operation);
   });
 }
 

@@ -140,7 +140,7 @@ Strings idle_faults_of(const Scenario& regression, SearchTally tally) {
 template <class T>
 void add_missing(const std::vector<T>& items, std::vector<T>& list) {
   for (const T& item : items) {
-    if (std::ranges::count(list, item) == 0) list.push_back(item);
+    if (!std::ranges::contains(list, item)) list.push_back(item);
   }
 }
 

@@ -41,7 +41,7 @@ std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scen
 
   const auto add = [&](const FailurePattern& pattern) {
     if (others.size() < kOthersMax && !pattern.matches(key) &&
-        std::ranges::count(others, pattern) == 0)
+        !std::ranges::contains(others, pattern))
       others.push_back(pattern);
   };
   if (original.guards) std::ranges::for_each(original.guards->others, add);

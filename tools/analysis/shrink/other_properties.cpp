@@ -37,7 +37,7 @@ std::vector<Check> dropped_checks(const Scenario& regression, const Scenario& sc
   std::vector<Check> checks = scenario.checks;
   std::erase_if(checks, [&](const Check& check) {
     return !check.is<HistoryCheck>() ||
-           std::ranges::count(original.checks, check.name, &Check::name) != 0;
+           std::ranges::contains(original.checks, check.name, &Check::name);
   });
   if (guards_property(regression) || regression.traits().runs_processes) return checks;
   for (const std::string& name : other_safety_properties(regression)) {

@@ -69,8 +69,8 @@ Strings withdrawn_counts(const Scenario& regression, const Scenario& source,
     const std::string& group = groups.contains(path[1]) ? groups.at(path[1]) : path[1];
     const auto offered = source.fuzz.counts.find(group);
     if (offered == source.fuzz.counts.end() ||
-        std::ranges::count(offered->second, value.text,
-                           [](std::size_t size) { return std::to_string(size); }) == 0)
+        !std::ranges::contains(offered->second, value.text,
+                               [](std::size_t size) { return std::to_string(size); }))
       keys.push_back("nodes." + group + ".count");
   }
   return keys;

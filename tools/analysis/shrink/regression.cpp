@@ -49,7 +49,7 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
 // evidence.
 bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::ranges::any_of(result.failures(), &RunFailure::is_known)) return true;
-  if (std::ranges::count(result.checks, kUnconfirmedFailureCode, &CheckResult::code) != 0)
+  if (std::ranges::contains(result.checks, kUnconfirmedFailureCode, &CheckResult::code))
     return true;
   if (unrun_test(result) != nullptr && result.verdict == RunVerdict::pass) return true;
   if (result.failure || scenario.server_traits().has_dynamic_properties) return false;
@@ -61,7 +61,7 @@ bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   // The property may have become an assertion, which leaves no evidence.
   const FailureKey guarded = scenario.guards->breaks.literal_key();
   if (!scenario.traits().runs_processes && !guarded.check.empty() &&
-      std::ranges::count(result.checks, guarded.check, &CheckResult::name) == 0)
+      !std::ranges::contains(result.checks, guarded.check, &CheckResult::name))
     return has_worked || result.clients.operations_ok > 0;
   return has_worked && std::ranges::any_of(result.checks, is_idle);
 }
@@ -222,7 +222,7 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   if (record.regression_status != RegressionStatus::fails)
     merge_coverage(record.held_rules, tally.held_rules);
   tally.has_test_caveat |=
-      std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
+      std::ranges::contains(record.warnings, kTestCaveatCode, &protocols::Warning::code);
   if (record.verdict == RunVerdict::inconclusive && tally.cut_short++ == 0)
     tally.cut_short_reason = record.title;
   tally.is_served = tally.is_served || record.ok > 0;
@@ -242,7 +242,7 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
 }  // namespace
 
 bool SearchTally::has_failure_of(const std::string& check) const {
-  return std::ranges::count(keys, check, &FailureKey::check) != 0;
+  return std::ranges::contains(keys, check, &FailureKey::check);
 }
 
 bool has_failed(const RunResult& result) {
@@ -254,8 +254,8 @@ bool has_failed(const RunResult& result) {
 bool has_fault_like(const Scenario& regression, const std::string& kind) {
   const std::set<std::string> saved = listed_fault_kinds(regression);
   return regression.traits().runs_processes
-             ? std::ranges::count(saved, kind) != 0
-             : std::ranges::count(saved, fault_family(kind), fault_family) != 0;
+             ? std::ranges::contains(saved, kind)
+             : std::ranges::contains(saved, fault_family(kind), fault_family);
 }
 
 bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
@@ -381,7 +381,7 @@ bool lacks_trigger(const Scenario& regression, const SearchTally& tally) {
   return std::ranges::any_of(
       regression.guards->original->faults, [&](const sim::PlannedFault& planned) {
         return planned.trigger && !tally.begun_faults.contains(planned.id) &&
-               std::ranges::count(regression.guards->idle_faults, planned.id) == 0 &&
+               !std::ranges::contains(regression.guards->idle_faults, planned.id) &&
                has_fault_like(regression, planned.fault->kind());
       });
 }

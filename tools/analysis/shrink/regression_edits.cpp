@@ -33,7 +33,7 @@ struct ControlRuns {
 };
 
 bool has_other_failure(const RegressionResult& result) {
-  return std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
+  return std::ranges::contains(result.warnings, kOtherFailureCode, &protocols::Warning::code);
 }
 
 bool has_recurred(const RegressionResult& result) {
@@ -121,9 +121,10 @@ class EditedReplay {
             repeated.insert(failure.key);
         }
         persistent = repeated;
-        has_evidence |= shows_bug || (!result.failure &&
-                                      std::ranges::count(result.checks, RunVerdict::inconclusive,
-                                                         &CheckResult::verdict) == 0);
+        has_evidence |=
+            shows_bug ||
+            (!result.failure && !std::ranges::contains(result.checks, RunVerdict::inconclusive,
+                                                       &CheckResult::verdict));
       }
       controls.failures.merge(persistent);
       controls.has_evidence &= has_evidence;

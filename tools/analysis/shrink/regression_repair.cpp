@@ -34,8 +34,7 @@ void keep_own_definitions(const Value& own, const std::vector<std::string>& lost
     Value merged = *kept;
     for (const auto& [path, value] : leaves_of(*kept)) {
       const auto is_named = [text = flow_text(value)](const std::string& other) {
-        return text.find('{' + other) != std::string::npos ||
-               text.find(yaml_quoted(other)) != std::string::npos;
+        return text.contains('{' + other) || text.contains(yaml_quoted(other));
       };
       if (std::ranges::none_of(lost, is_named)) continue;
       Value* current = &group;

@@ -21,7 +21,7 @@ namespace {
 bool may_hide_bug(const std::string& path) {
   const std::string section = path.substr(0, path.find_first_of(".["));
   for (const char* key : {".ready.", ".replicas.", ".restart."}) {
-    if ((path + '.').find(key) != path.npos && path.find("settings.") == path.npos) return true;
+    if ((path + '.').find(key) != path.npos && !path.contains("settings.")) return true;
   }
   return !contains(
              {"nodes", "settings", "project", "source_root", "compose", "known_failures", "seeds"},
@@ -51,7 +51,7 @@ class RegressionReplay {
     compare_programs(regression_.backend->hashes_of_run(
         [&] { saved = run_and_confirm(regression_); }, guards_.binaries));
     has_unrun_test_ =
-        std::ranges::count(saved.warnings, kUnrunTestCode, &protocols::Warning::code) != 0;
+        std::ranges::contains(saved.warnings, kUnrunTestCode, &protocols::Warning::code);
     found_ = search_for_bug(regression_, saved, options_, !is_unchanged_);
     if (found_.doubt) doubt_ = found_.doubt;
     if (found_.harsher) report_harsher(*found_.harsher);

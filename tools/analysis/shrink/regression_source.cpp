@@ -363,7 +363,7 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   if (!regression_.traits().runs_processes) whole->checks = regression_.checks;
   std::erase_if(whole->checks, [&](const Check& check) {
     return !check.is<AllPropertiesCheck>() &&
-           std::ranges::count(regression_.checks, check.name, &Check::name) == 0;
+           !std::ranges::contains(regression_.checks, check.name, &Check::name);
   });
   RegressionGuard guards = *regression_.guards;
   guards.original = std::make_shared<Scenario>(*whole);

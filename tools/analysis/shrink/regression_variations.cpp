@@ -161,7 +161,7 @@ Scenario with_repeated_episode(const Scenario& original, std::uint64_t k) {
 // apply.
 void select_checks(const Scenario& regression, const Strings& properties, Scenario& drawn) {
   const auto is_kept = [&](const std::string& name) {
-    return std::ranges::count(regression.checks, name, &Check::name) != 0;
+    return std::ranges::contains(regression.checks, name, &Check::name);
   };
   std::erase_if(drawn.checks, [&](const Check& check) { return !is_kept(check.name); });
   if (drawn.traits().runs_processes) return;

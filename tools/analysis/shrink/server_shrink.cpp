@@ -29,7 +29,7 @@ std::vector<std::string> inputs_of(const RunResult& listing) {
   const std::string infix = "/random/" + std::string(sim::process::kSdkRandom.text) + '/';
   std::vector<std::string> names;
   for (const sim::DecisionRecord& decision : listing.choices.decisions) {
-    if (decision.name.find(infix) != std::string::npos) names.push_back(decision.name);
+    if (decision.name.contains(infix)) names.push_back(decision.name);
   }
   return names;
 }
@@ -43,8 +43,7 @@ Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec)
     run.has_random_thread_pauses = false;
     run.thread_pauses = result.choices.thread_pauses;
     std::erase_if(run.overrides, [](const auto& entry) {
-      return entry.first.starts_with("thread_pauses/") ||
-             entry.first.find("/thread_pause/") != std::string::npos;
+      return entry.first.starts_with("thread_pauses/") || entry.first.contains("/thread_pause/");
     });
   }
   return run.random_faults.empty() && !run.each_fault ? run : with_effective_faults(run, result);

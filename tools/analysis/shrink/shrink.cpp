@@ -36,7 +36,7 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
 Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
   Scenario counterexample = with_at_most_nodes(run, spec, kFewNodes);
   const auto is_of_client = [&](const Scenario::ClockSetting& clock) {
-    return std::ranges::count(run.nodes, clock.node) == 0;
+    return !std::ranges::contains(run.nodes, clock.node);
   };
   if (std::ranges::none_of(run.clocks, is_of_client)) {  // A client with a wrong clock must stay.
     counterexample.clients.count = std::min(counterexample.clients.count, 2);

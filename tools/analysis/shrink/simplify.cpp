@@ -13,7 +13,7 @@ namespace {
 using Names = std::vector<std::string>;
 
 bool names_one_of(const std::string& name, const Names& names) {
-  return std::ranges::count(names, name) != 0;
+  return std::ranges::contains(names, name);
 }
 
 // `names` are machines, zones or racks, or DomainSpec::key for all domains of that kind.
@@ -107,7 +107,7 @@ std::vector<ProtocolGroup> groups_of(const Scenario& scenario) {
 
 // Removes the parts of the scenario that refer to one of the `gone` names.
 void remove_references(Scenario& scenario, const Names& gone) {
-  const auto is_gone = [&](const std::string& name) { return std::ranges::count(gone, name) != 0; };
+  const auto is_gone = [&](const std::string& name) { return std::ranges::contains(gone, name); };
   std::erase_if(scenario.faults, [&](const sim::PlannedFault& planned) {
     return names_one_of(planned, gone) || (planned.trigger && is_gone(planned.trigger->node));
   });
@@ -123,7 +123,7 @@ void remove_references(Scenario& scenario, const Names& gone) {
 
 // Removes the nodes `gone`. Returns false if the protocol rejects the remaining cluster.
 bool remove_nodes(Scenario& scenario, const protocols::ProtocolSpec& spec, Names gone) {
-  const auto is_gone = [&](const std::string& name) { return std::ranges::count(gone, name) != 0; };
+  const auto is_gone = [&](const std::string& name) { return std::ranges::contains(gone, name); };
   std::erase_if(scenario.nodes, is_gone);
   for (ProtocolGroup& group : scenario.groups) std::erase_if(group.nodes, is_gone);
   for (const std::string& node : Names(gone)) {

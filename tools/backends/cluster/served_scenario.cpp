@@ -59,7 +59,7 @@ bool expects_removed_check(const Scenario& scenario) {
     if (check.is<ProgressCheck>()) return name == kNoProgressCode;
     if (check.load() != nullptr)
       return name == check_spec_of(check).load_code || check.name.starts_with(name);
-    return std::ranges::count(checkers::violation_codes(), name, &checkers::CodeSpec::code) > 0;
+    return std::ranges::contains(checkers::violation_codes(), name, &checkers::CodeSpec::code);
   };
   return !name.empty() && std::ranges::none_of(scenario.checks, can_report_it);
 }
@@ -79,11 +79,11 @@ ClusterConfig cluster_config_of(const Scenario& scenario, const std::string& nam
     Peer& peer = config.peers.emplace_back(
         Peer{node, {}, {}, domain_of(scenario, kZone, node), domain_of(scenario, kRack, node)});
     for (const ProtocolGroup& group : scenario.groups) {
-      if (std::ranges::count(group.nodes, node) != 0) peer.group = group.kind;
+      if (std::ranges::contains(group.nodes, node)) peer.group = group.kind;
     }
   }
   for (const NodeVersion& version : scenario.versions) {
-    if (std::ranges::count(version.nodes, name) == 0) continue;
+    if (!std::ranges::contains(version.nodes, name)) continue;
     config.variant = version.variant.value_or(config.variant);
     for (const auto& [setting, value] : version.settings) config.settings[setting] = value;
   }

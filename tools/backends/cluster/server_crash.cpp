@@ -18,7 +18,7 @@ bool was_fatal(const std::string& summary, int status) {
       summary.find_first_not_of("=\n", summary.find('\n', 1)) == std::string::npos;
   return is_last_line &&
          (WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
-                              : std::ranges::count(kSanitizerExitCodes, WEXITSTATUS(status)) != 0);
+                              : std::ranges::contains(kSanitizerExitCodes, WEXITSTATUS(status)));
 }
 
 // A sanitizer ends the process without any handler. Recognizes the summary of its report:

@@ -17,15 +17,15 @@ namespace fs = std::filesystem;
 std::string service_subject(const std::string& name) { return "the service \"" + name + '"'; }
 
 void append_if_new(std::vector<std::string>& names, const std::string& name) {
-  if (!name.empty() && std::ranges::count(names, name) == 0) names.push_back(name);
+  if (!name.empty() && !std::ranges::contains(names, name)) names.push_back(name);
 }
 
 bool has_active_profile(ComposeReader& reader, const Value& service) {
   const auto active = split_at_commas(reader.variable("COMPOSE_PROFILES").value_or(""));
   const auto profiles = reader.items(member_or_null(service, "profiles"));
-  return profiles.empty() || std::ranges::count(active, "*") > 0 ||
+  return profiles.empty() || std::ranges::contains(active, "*") ||
          std::ranges::any_of(profiles, [&](const Value& profile) {
-           return std::ranges::count(active, reader.text(profile)) > 0;
+           return std::ranges::contains(active, reader.text(profile));
          });
 }
 
@@ -83,7 +83,7 @@ class DependencyResolver {
 
  private:
   void visit(ServiceDraft& draft) {
-    if (std::ranges::count(order_, &draft) > 0) return;
+    if (std::ranges::contains(order_, &draft)) return;
     path_.push_back(draft.name);
     for (const ComposeDependency& dependency : draft.dependencies) follow(draft, dependency);
     path_.pop_back();
@@ -138,7 +138,7 @@ ComposeProject read_compose_file(const std::string& path) {
     warn_of_override_file(reader.document(), path);
   }
   project.diagnostics = reader.take_diagnostics();
-  if (std::ranges::count(project.diagnostics, Severity::error, &Diagnostic::severity) > 0) {
+  if (std::ranges::contains(project.diagnostics, Severity::error, &Diagnostic::severity)) {
     project.services.clear();
   }
   return project;

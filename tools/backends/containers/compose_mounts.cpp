@@ -49,7 +49,7 @@ ComposeVolume read_short_volume(ComposeReader& reader, const Value& item) {
   ComposeVolume volume{parts[0], parts[1]};
   for (const std::string& mode : split_at_commas(parts[2])) {
     if (mode == "ro") volume.is_read_only = true;
-    if (std::ranges::count(kModes, mode) > 0) continue;
+    if (std::ranges::contains(kModes, mode)) continue;
     reader.invalid(item.location, '"' + mode + "\" is not a mode of a volume", "write ro or rw");
   }
   if (volume.source.find_first_of("/.~") == 0) {

@@ -72,7 +72,7 @@ void ComposeReader::warn_of_ignored_keys() {
   std::ranges::stable_sort(ignored_keys_, {}, [](const Key& key) { return key.location.line; });
   std::vector<std::string> notes;
   for (const auto& [key, note] : kIgnoredKeyNotes) {
-    if (std::ranges::count(ignored_keys_, key, &Key::text) > 0) notes.emplace_back(note);
+    if (std::ranges::contains(ignored_keys_, key, &Key::text)) notes.emplace_back(note);
   }
   document_.warning(codes::kIgnoredCompose, ignored_keys_.front().location,
                     "these keys lack their usual meaning in a simulation: " +
@@ -93,7 +93,7 @@ void ComposeReader::unsupported(const YamlLocation& at, const std::string& featu
 }
 
 void ComposeReader::ignore(const std::string& key, const YamlLocation& at) {
-  if (std::ranges::count(ignored_keys_, key, &Key::text) == 0) ignored_keys_.push_back({key, at});
+  if (!std::ranges::contains(ignored_keys_, key, &Key::text)) ignored_keys_.push_back({key, at});
 }
 
 void ComposeReader::check_keys(const Value& map, const std::string& prefix,
@@ -103,8 +103,8 @@ void ComposeReader::check_keys(const Value& map, const std::string& prefix,
   std::vector<std::string> accepted = known;
   accepted.insert(accepted.end(), ignored.begin(), ignored.end());
   for (const Key& key : map.keys) {
-    if (std::ranges::count(ignored, key.text) > 0) ignore(prefix + key.text, key.location);
-    if (key.text.starts_with("x-") || std::ranges::count(accepted, key.text) > 0) continue;
+    if (std::ranges::contains(ignored, key.text)) ignore(prefix + key.text, key.location);
+    if (key.text.starts_with("x-") || std::ranges::contains(accepted, key.text)) continue;
     const std::string suggestion = synonym_or_nearest(key.text, accepted);
     unsupported(key.location, "the key \"" + prefix + key.text + '"',
                 suggestion.empty() ? "" : "did you mean \"" + suggestion + "\"?");
@@ -147,8 +147,8 @@ bool ComposeReader::boolean(const Value& map, std::string_view key, bool absent)
   constexpr std::string_view kTrue[] = {"true", "yes", "on", "y"};
   constexpr std::string_view kFalse[] = {"false", "no", "off", "n"};
   const std::string word = lower_case(text(map, key, absent ? "true" : "false"));
-  if (std::ranges::count(kTrue, word) > 0) return true;
-  if (std::ranges::count(kFalse, word) > 0) return false;
+  if (std::ranges::contains(kTrue, word)) return true;
+  if (std::ranges::contains(kFalse, word)) return false;
   invalid(member_or_null(map, key).location, '"' + std::string(key) + "\" must be true or false");
   return absent;
 }

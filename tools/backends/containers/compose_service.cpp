@@ -101,9 +101,9 @@ void read_restart(ComposeReader& reader, const Value& value, ServiceDraft& servi
   constexpr std::string_view kNever[] = {"no", "none", "false", ""};
   constexpr std::string_view kRestarts[] = {"always", "any", "on-failure", "unless-stopped"};
   const std::string policy = reader.text(value);
-  service.restarts = std::ranges::count(kRestarts, policy.substr(0, policy.find(':'))) > 0;
+  service.restarts = std::ranges::contains(kRestarts, policy.substr(0, policy.find(':')));
   service.restarts_after_success = !policy.starts_with("on-failure");
-  if (service.restarts || std::ranges::count(kNever, policy) > 0) return;
+  if (service.restarts || std::ranges::contains(kNever, policy)) return;
   reader.invalid(value.location, '"' + policy + "\" is not a restart policy",
                  "write no, always, on-failure or unless-stopped");
 }
@@ -130,7 +130,7 @@ void read_build(ComposeReader& reader, const Value& value, ServiceDraft& service
   }
   const std::string context =
       value.is_scalar() ? reader.text(value) : reader.text(value, "context");
-  if (context.find("://") != std::string::npos || context.starts_with("git@")) {
+  if (context.contains("://") || context.starts_with("git@")) {
     return reader.unsupported(value.location, "the remote build context",
                               "clone the repository, and name its folder");
   }

@@ -23,7 +23,7 @@ struct DockerInstruction {
 std::deque<std::string> heredoc_delimiters(const DockerInstruction& instruction) {
   constexpr std::string_view kKeywords[] = {"run", "copy", "add"};
   std::deque<std::string> delimiters;
-  if (std::ranges::count(kKeywords, instruction.keyword) == 0) return delimiters;
+  if (!std::ranges::contains(kKeywords, instruction.keyword)) return delimiters;
   const auto words = split_shell_words(instruction.operands);
   if (!words.ok()) return delimiters;
   for (const std::string& word : *words) {
@@ -171,7 +171,7 @@ class DockerfileReader {
 
   Status copy(const std::string& operands) {
     const Result<std::vector<std::string>> split = words(operands, stage());
-    if (!split.ok() || operands.find("--from=") != std::string::npos) return {};
+    if (!split.ok() || operands.contains("--from=")) return {};
     std::vector<std::string> parts = exec_form(operands).value_or(*split);
     std::erase_if(parts, [](const std::string& part) { return part.starts_with("--"); });
     ComposeBuild& build = stage().build;
@@ -187,7 +187,7 @@ class DockerfileReader {
     std::vector<std::uint16_t>& ports = stage().build.ports;
     for (const std::string& part : parts) {
       for (const std::uint16_t port : parse_port_range(part.substr(0, part.find("/tcp")))) {
-        if (std::ranges::count(ports, port) == 0) ports.push_back(port);
+        if (!std::ranges::contains(ports, port)) ports.push_back(port);
       }
     }
     return {};

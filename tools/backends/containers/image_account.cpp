@@ -59,7 +59,7 @@ std::vector<std::uint32_t> groups_with_member(const std::vector<AccountRecord>& 
                                               const std::string& user) {
   std::vector<std::uint32_t> ids;
   for (const AccountRecord& group : groups) {
-    if (std::ranges::count(split_at_commas(group[3]), user) > 0) {
+    if (std::ranges::contains(split_at_commas(group[3]), user)) {
       ids.push_back(numeric_id(group[2]).value_or(0));
     }
   }

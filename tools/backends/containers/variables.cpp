@@ -39,7 +39,7 @@ std::size_t closing_brace(std::string_view text) {
 Result<std::string> take_shell_word(std::string_view& text, Interpolator* variables) {
   std::string word;
   char quote = 0;
-  while (!text.empty() && (quote != 0 || kWhiteSpace.find(text[0]) == text.npos)) {
+  while (!text.empty() && (quote != 0 || !kWhiteSpace.contains(text[0]))) {
     if (text[0] == '$' && quote != '\'' && variables != nullptr) {
       const std::string value = ORDEAL_TRY(variables->take_reference(text));
       word += value;

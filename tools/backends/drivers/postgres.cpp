@@ -140,7 +140,7 @@ class PostgresConnection final : public SqlConnection {
       response.error = libpq().result_error_field(&result, PG_DIAG_MESSAGE_PRIMARY);
       response.is_data_error = is_data_error(state);
       constexpr std::string_view kUndefined[] = {"42P01", "42703", "42704", "42883", "3F000"};
-      response.is_object_missing = std::ranges::count(kUndefined, std::string_view(state)) != 0;
+      response.is_object_missing = std::ranges::contains(kUndefined, std::string_view(state));
       if (state == kReadOnly) is_usable_ = false;
     }
     for (int row = 0; row < libpq().ntuples(&result); ++row) {

@@ -105,8 +105,7 @@ class RedisDriver final : public Driver {
     constexpr std::array kPhrases = {"WRONGTYPE",      "already exists",  "no such key",
                                      "out of range",   "not an integer",  "not a valid float",
                                      "would overflow", "equal or smaller"};
-    return std::ranges::any_of(kPhrases,
-                               [&](const char* each) { return error.find(each) != error.npos; });
+    return std::ranges::any_of(kPhrases, [&](const char* each) { return error.contains(each); });
   }
 
   static Outcome outcome_of(const Operation& operation, const RedisReply& reply) {
@@ -172,7 +171,7 @@ class RedisDriver final : public Driver {
       std::istringstream(line) >> name >> endpoint;
       if (endpoint.empty() || endpoint.starts_with(':')) continue;
       const std::string member = member_address(address, endpoint.substr(0, endpoint.find('@')));
-      if (std::ranges::count(*context_.addresses, member) == 0)
+      if (!std::ranges::contains(*context_.addresses, member))
         context_.addresses->push_back(member);
     }
     return true;

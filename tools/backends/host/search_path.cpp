@@ -106,7 +106,7 @@ const SearchPath& search_path() {
 }
 
 fs::path find_program(const std::string& name, const std::string& folders) {
-  if (name.find('/') != std::string::npos) return {};
+  if (name.contains('/')) return {};
   for (const std::string& folder : split_at(folders, ':')) {
     if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
   }

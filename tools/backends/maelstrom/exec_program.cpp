@@ -147,7 +147,7 @@ void ExecProgram::send(const std::string& line, const Json& message) {
     std::erase_if(services, [&](const std::string& name) { return !node_.world().find(name); });
     const std::string names = comma_list(names_) + "; the clients c1, c2, ..." +
                               (services.empty() ? "" : "; " + comma_list(services));
-    const bool is_service = std::ranges::count(service_names(), destination) != 0;
+    const bool is_service = std::ranges::contains(service_names(), destination);
     fail(NodeError::no_destination,
          node_.name() + " sent a message to \"" + destination + "\", which " +
              (is_service ? "this scenario does not offer" : "does not exist"),

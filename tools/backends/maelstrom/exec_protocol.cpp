@@ -64,8 +64,7 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
 // An uncaught exception ends only its thread in Python, Java and Ruby, which a program may
 // tolerate.
 bool reports_dead_thread(std::string_view log) {
-  return log.find("Exception in thread ") != log.npos ||
-         log.find("> terminated with exception") != log.npos;
+  return log.contains("Exception in thread ") || log.contains("> terminated with exception");
 }
 
 // Collects the programs' logs and warnings. Tracks whether untraced programs stay in lockstep with

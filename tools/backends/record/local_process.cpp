@@ -153,7 +153,7 @@ std::vector<pid_t> process_tree(pid_t root) {
 
 bool all_threads_are(pid_t pid, std::string_view states) {
   return std::ranges::all_of(entries_of(proc_path(pid) + "/task"), [&](const fs::path& task) {
-    return states.find(status_of(task).state) != std::string_view::npos;
+    return states.contains(status_of(task).state);
   });
 }
 

@@ -22,7 +22,7 @@ std::vector<sim::NodeId> node_ids(const Scenario& scenario) {
 
 // The victims of `isolate` are the first side of its links.
 bool is_victim(const sim::Victims& victims, sim::NodeId node) {
-  return victims.links.empty() ? std::ranges::count(victims.nodes, node) != 0
+  return victims.links.empty() ? std::ranges::contains(victims.nodes, node)
                                : victims.links.front().side_of(node) == 1;
 }
 

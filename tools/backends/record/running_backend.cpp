@@ -47,7 +47,7 @@ void refuse(ParseContext& context, const Value* value, const std::string& subjec
 void locate_client_files(const Document& document, Strings& command) {
   const auto folder = std::filesystem::path(document.source().name()).parent_path();
   for (std::string& argument : command) {
-    if (&argument == &command.front() && argument.find('/') == argument.npos) continue;
+    if (&argument == &command.front() && !argument.contains('/')) continue;
     if (std::error_code ignored; std::filesystem::is_regular_file(folder / argument, ignored))
       argument = folder / argument;
   }
@@ -244,7 +244,7 @@ class RunningBackend final : public NodeBackend {
                              "it needs a client program");
     };
     const DriverSpec& driver = *find_driver(system.urls.front());
-    refuse_if(std::ranges::count(driver_workloads(), workload.kind) == 0,
+    refuse_if(!std::ranges::contains(driver_workloads(), workload.kind),
               "the built-in drivers do not have the workload " + workload.kind);
     refuse_if(workload.mix.contains("delete") && workload.percent("delete") > 0,
               "the built-in drivers do not have delete");

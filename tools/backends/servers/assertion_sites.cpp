@@ -64,7 +64,7 @@ std::string assertion_site(const Lines& section) {
 std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
   std::string_view name = test.name;
   const bool is_teardown = name.ends_with(kTeardownSuffix);
-  if (is_teardown != (heading.find(" ERROR at teardown of ") != heading.npos)) return 0;
+  if (is_teardown != (heading.contains(" ERROR at teardown of "))) return 0;
   if (is_teardown) name.remove_suffix(std::string_view(kTeardownSuffix).size());
   const Lines parts = split_at(test.suite + ':' + std::string(name), ':');
   if (!has_word(heading, parts.back())) return 0;
@@ -87,7 +87,7 @@ Lines assertion_sites(const std::string& name, const std::vector<Lines>& section
       site += (site.empty() ? "" : " ") + subtest_pattern(parts[2]);
     const bool is_error = (section.front().starts_with("ERROR: ") && has_match(section, rule)) ||
                           (full_heading.match(section.front()) && has_match(section, exception));
-    if ((!site.empty() || is_error) && std::ranges::count(sites, site) == 0) sites.push_back(site);
+    if ((!site.empty() || is_error) && !std::ranges::contains(sites, site)) sites.push_back(site);
   }
   return sites.empty() ? Lines{""} : sites;
 }
@@ -115,7 +115,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
         std::exchange(follows_rule, line.starts_with("=====") && !pytest_part.match(line)) ||
         separate_heading.match(line);
     if (pytest_part.match(line))
-      is_about_others = line.find("PASSES =") != line.npos || line.find("XFAILURES =") != line.npos;
+      is_about_others = line.contains("PASSES =") || line.contains("XFAILURES =");
     if (is_about_others) continue;
     // Mocha puts the name of a test below those of its suites.
     if (heading.match(line) ||

@@ -14,7 +14,7 @@ std::vector<sim::NodeId> victims_among(const std::vector<sim::NodeId>& servers,
                                        const Deployment& deployment,
                                        const sim::FaultDriver& faults) {
   const auto needs_client = [&](sim::NodeId id) {
-    return std::ranges::count(servers, id) != 0 && !deployment.group_of(id.value).replicas;
+    return std::ranges::contains(servers, id) && !deployment.group_of(id.value).replicas;
   };
   std::vector<sim::NodeId> victims;
   for (const sim::FaultRecord& fault : faults.records()) {

@@ -54,7 +54,7 @@ std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin,
       if (link.first != nodes[next] || link.second == origin) continue;
       if (!(next == 0 ? may_begin(link) : may_continue(link))) continue;
       links.insert(link);
-      if (std::ranges::count(nodes, link.second) == 0) nodes.push_back(link.second);
+      if (!std::ranges::contains(nodes, link.second)) nodes.push_back(link.second);
     }
   }
   return links;
@@ -63,7 +63,7 @@ std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin,
 // A fault without victims affects the whole network.
 bool ContactGraph::reaches(sim::NodeId origin, const sim::FaultRecord& fault) const {
   const sim::Victims& victims = fault.victims;
-  if (std::ranges::count(victims.nodes, origin) != 0) return true;
+  if (std::ranges::contains(victims.nodes, origin)) return true;
   const auto is_answered = [&](const Link& link) {
     const sim::Time last_use = contacts_.at(link).last_use;
     const bool is_after_fault = fault.ended && last_use > *fault.ended;
@@ -77,7 +77,7 @@ bool ContactGraph::reaches(sim::NodeId origin, const sim::FaultRecord& fault) co
       return set.contains(link.first, link.second) || set.contains(link.second, link.first);
     };
     return (victims.nodes.empty() && victims.links.empty()) ||
-           std::ranges::count(victims.nodes, link.second) != 0 ||
+           std::ranges::contains(victims.nodes, link.second) ||
            std::ranges::any_of(victims.links, has_link);
   });
 }
@@ -85,7 +85,7 @@ bool ContactGraph::reaches(sim::NodeId origin, const sim::FaultRecord& fault) co
 bool ContactGraph::depends_on(sim::NodeId origin, sim::NodeId server, sim::Time since) const {
   const auto is_used = [&](const Link& link) { return contacts_.at(link).last_use >= since; };
   const auto links = links_from(origin, is_used, [](const Link&) { return true; });
-  return origin == server || std::ranges::count(links, server, &Link::second) != 0;
+  return origin == server || std::ranges::contains(links, server, &Link::second);
 }
 
 bool ContactGraph::is_active(sim::NodeId node, sim::Time since) const {

@@ -54,7 +54,7 @@ std::optional<Suite> read_statement(const std::string& text, Suite& parent) {
 void read_expected_failure(const std::string& text, DeclaredTests& declared) {
   static const LogPattern failing(
       std::string("(^|[ ({])(it|test)(\\.[a-z]+)*\\.fail(ing|s)(\\( *") + kTitle + " *,|[.(])");
-  if (text.find(".fail") == text.npos) return;
+  if (!text.contains(".fail")) return;
   if (const Names parts = failing.groups(text); !parts.empty()) {
     const bool is_constant = parts[6].starts_with('"') || parts[6].starts_with('\'');
     declared.expected_failures.push_back(is_constant ? unquoted(parts[6]) : "");

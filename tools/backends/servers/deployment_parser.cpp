@@ -83,7 +83,7 @@ void read_group_members(ParseContext& context, GroupDraft& draft) {
     return is_reserved_node_name(node) || contains(context.scenario.nodes, node) ||
            context.groups.contains(node) || node == kTestRunner;
   };
-  if (group.name.find('.') != std::string::npos) {
+  if (group.name.contains('.')) {
     report_in(document, draft, "name", codes::kBadName, "the name of a group cannot contain a dot");
   } else if (context.groups.contains(group.name) || contains(context.scenario.nodes, group.name) ||
              std::ranges::any_of(group.nodes, is_taken)) {
@@ -308,7 +308,7 @@ bool read_deployment(ParseContext& context, const Fields& fields, Deployment& de
   if (!compose.empty()) add_services(document, compose, nodes, drafts);
   if (document.error_count() != errors) return false;
   for (const Value& item : nodes != nullptr ? std::span(nodes->items) : std::span<Value>()) {
-    if (std::ranges::count(drafts, &item, &GroupDraft::item) == 0)
+    if (!std::ranges::contains(drafts, &item, &GroupDraft::item))
       drafts.emplace_back().item = &item;
   }
   if (drafts.empty() && tests == nullptr) {

@@ -82,7 +82,7 @@ std::vector<Arguments> command_lines(Deployment deployment) {
   bool runs_sim = false;
   for (Arguments& line : lines) {
     for (std::string& argument : line) {
-      runs_sim = runs_sim || argument.find("{sim}") != std::string::npos;
+      runs_sim = runs_sim || argument.contains("{sim}");
       if (argument == "{sim}") argument = sim;
     }
   }

@@ -71,7 +71,7 @@ sim::process::ProgramEdits turn_off_fail_fast(const sim::process::ExecutedProgra
       in_go_flags("--?(test\\.)?failfast(=[a-z0-9]*)?");
   sim::process::ProgramEdits edits;
   if (is_shell_utility(program.name) ||
-      (program.name == "go" && std::ranges::count(program.arguments, "test") == 0))
+      (program.name == "go" && !std::ranges::contains(program.arguments, "test")))
     return edits;
   for (std::size_t i = 1; i < program.arguments.size(); ++i) {
     const std::string& argument = program.arguments[i];
@@ -101,15 +101,15 @@ bool is_fail_fast(const sim::process::ExecutedProgram& runner,
     const auto text = [&] {
       return ' ' + patterns.comment.replace_all(read(path).value_or(""), "\n") + ' ';
     };
-    if (path.find("/node_modules/") != path.npos || path.find("/gems/") != path.npos) return false;
-    if (path.find("/.rspec") != path.npos) return patterns.option.match(text()).has_value();
+    if (path.contains("/node_modules/") || path.contains("/gems/")) return false;
+    if (path.contains("/.rspec")) return patterns.option.match(text()).has_value();
     if (patterns.configuration.match(path))
       return std::ranges::any_of(split_at(text(), '\n'), [&](const std::string& each) {
         return has_fail_fast_setting(' ' + each, runner.environment);
       });
     if (path.ends_with('/' + script.substr(script.rfind('/') + 1)))
       return patterns.unittest_call.match(text()).has_value();
-    return line.find("mocha") != line.npos && patterns.javascript.match(path) &&
+    return line.contains("mocha") && patterns.javascript.match(path) &&
            patterns.mocha_call.match(text());
   };
   return patterns.option.match(line) ||

@@ -83,7 +83,7 @@ std::vector<GoMessage> go_messages(const Lines& lines) {
       owners.push_back({name, failures[name], "", ""});
       failures[name] += parts[2] == "--- FAIL:";
     }
-    const Lines parts = text.find(".go:") != text.npos ? message.groups(text) : Lines();
+    const Lines parts = text.contains(".go:") ? message.groups(text) : Lines();
     if (parts.empty()) continue;
     if (!json.empty()) {
       const std::string name = without_json_escapes(json[1]);
@@ -99,8 +99,7 @@ std::vector<GoMessage> go_messages(const Lines& lines) {
 bool is_failure_message(const GoMessage& message, const SourceReader& read_sources) {
   Lines sources = read_sources(message.file);
   const auto is_foreign = [&](const std::string& source) {
-    return source.find("func " + message.test.substr(0, message.test.find('/')) + '(') ==
-           source.npos;
+    return !source.contains("func " + message.test.substr(0, message.test.find('/')) + '(');
   };
   if (sources.empty()) return false;
   if (!std::ranges::all_of(sources, is_foreign)) std::erase_if(sources, is_foreign);
@@ -126,7 +125,7 @@ Lines failure_sites(const std::vector<GoMessage>& messages, const SourceReader& 
 
 void locate_go_failures(const std::vector<std::string>& lines, const SourceReader& read_sources,
                         TestReport& report) {
-  if (std::ranges::count(report.cases, ReportedTest::Result::failed, &ReportedTest::result) == 0)
+  if (!std::ranges::contains(report.cases, ReportedTest::Result::failed, &ReportedTest::result))
     return;
   std::map<std::pair<std::string, std::size_t>, std::vector<GoMessage>> messages;
   for (const GoMessage& each : go_messages(lines)) messages[{each.test, each.run}].push_back(each);

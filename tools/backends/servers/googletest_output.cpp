@@ -50,9 +50,8 @@ class GoogleTestReader {
     static const LogPattern suite("^[0-9]+ tests? from ([^ ,]+)($|,)");
     add_assertions();
     current_ = {kWholeSuite, suite.match(text).value_or("")};
-    const bool is_end = text.find(" test suite") != text.npos && text.find(" ran.") != text.npos;
-    unfinished_ +=
-        int{text.starts_with("Running ") && text.find(" test suite") != text.npos} - int{is_end};
+    const bool is_end = text.contains(" test suite") && text.contains(" ran.");
+    unfinished_ += int{text.starts_with("Running ") && text.contains(" test suite")} - int{is_end};
     report_.is_present |= is_end;
     lacks_summary_ &= !is_end;
   }
@@ -90,8 +89,7 @@ bool has_googletest_stopped(const std::string& report, const FileReader& read_so
   std::size_t later_tests = 0, omitted = 0;
   std::vector<std::string> declaration(3);  // The groups of `test`.
   const auto is_omission = [&](const std::string& line) {
-    if (line.find("<skipped ") == line.npos ||
-        line.find(':' + declaration[2] + "&#x0A;\"") == line.npos)
+    if (!line.contains("<skipped ") || !line.contains(':' + declaration[2] + "&#x0A;\""))
       return false;
     const auto source = split_at(read_source(declaration[1]).value_or(""), '\n');
     const std::size_t index = std::strtoull(declaration[2].c_str(), nullptr, 10) - 1;
@@ -100,9 +98,9 @@ bool has_googletest_stopped(const std::string& report, const FileReader& read_so
   for (const std::string& line : visible_lines(report)) {
     if (std::vector<std::string> parts = test.groups(line); !parts.empty()) {
       declaration = std::move(parts);
-      later_tests += has_failed && line.find("\"notrun\"") == line.npos;
+      later_tests += has_failed && !line.contains("\"notrun\"");
     }
-    has_failed |= line.find("<failure ") != line.npos;
+    has_failed |= line.contains("<failure ");
     omitted += has_failed && is_omission(line);
   }
   return omitted > 0 && omitted == later_tests;

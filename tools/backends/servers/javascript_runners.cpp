@@ -102,8 +102,7 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
     std::erase_if(report.cases, [&](const ReportedTest& each) {
       return !test.details.empty() && each.name == test.name && each.details.empty();
     });
-    if (!test.details.empty() || test.name.find(" › ") == test.name.npos)
-      report.cases.push_back(test);
+    if (!test.details.empty() || !test.name.contains(" › ")) report.cases.push_back(test);
   }
 }
 

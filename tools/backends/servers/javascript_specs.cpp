@@ -50,7 +50,7 @@ bool has_mocha_begun_run(const RunnerFacts& facts) {
       has_match(facts.program.arguments, no_run) || (facts.output.empty() && !facts.is_observed))
     return false;
   const bool has_configuration =
-      facts.libraries.contains(kMochaConfiguration) || settings.find(" --config") != settings.npos;
+      facts.libraries.contains(kMochaConfiguration) || settings.contains(" --config");
   const Lines parts = last_choice.groups(settings);
   const nlohmann::json in_package = mocha_options_in_package(facts)["reporter"];
   std::string reporter = parts.empty() ? "" : parts[2];

@@ -82,7 +82,7 @@ bool is_listed_as_passed(const TestOutput& output, const TestScope& scope,
   if (const auto verdict = has_passed_in_cases(output.cases, scope, declared)) return *verdict;
   if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return *verdict;
   // A file that cannot run is in `failed`.
-  if (std::ranges::count(lines, scope.name, javascript_file) != 0) return true;
+  if (std::ranges::contains(lines, scope.name, javascript_file)) return true;
   return has_passed_in_cases(results_in_text(lines), scope, declared).value_or(false);
 }
 

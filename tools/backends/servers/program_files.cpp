@@ -101,8 +101,8 @@ std::set<std::string> paths_used_in(const std::function<void()>& run,
   } const scope;
   sim::process::path_observer() = [&](const std::filesystem::path& path, bool is_mounted) {
     const std::string folder = path.parent_path().string() + '/';
-    const bool is_hidden = folder.starts_with(kProjectFolder + std::string("/")) &&
-                           folder.find("/.") != std::string::npos;
+    const bool is_hidden =
+        folder.starts_with(kProjectFolder + std::string("/")) && folder.contains("/.");
     if (!is_mounted && !is_hidden) return;
     const auto relative = path.lexically_relative(is_mounted ? root : kProjectFolder);
     if (!is_installed(relative)) paths.insert("./" + relative.string());
@@ -139,7 +139,7 @@ BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files) {
   };
   visit_command_lines(deployment, [&](const Arguments& arguments, const std::string& path) {
     const auto add_program = [&](const std::string& name) {
-      const bool is_path = files == ProjectFiles::code && name.find('/') != name.npos;
+      const bool is_path = files == ProjectFiles::code && name.contains('/');
       add(is_path ? name : program_path(name, path));
     };
     add_program(arguments.front());

@@ -119,7 +119,7 @@ std::optional<bool> has_passed_with_file(const std::string& name,
   if (!file) return std::nullopt;
   // `cases` has the file if it has all of its results.
   return !has_test(cases, {*file}) && std::ranges::any_of(lines, [&](const std::string& line) {
-    return (' ' + line).find(' ' + *file + " .") != line.npos && line.find(". ok") != line.npos;
+    return (' ' + line).find(' ' + *file + " .") != line.npos && line.contains(". ok");
   });
 }
 

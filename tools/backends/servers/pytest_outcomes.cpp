@@ -13,7 +13,7 @@ void PytestOutcomes::on_write(std::string_view bytes) {
   static const LogPattern failure("(FAILED|ERROR)(" + std::string(kPytestPosition) + ")?$"),
       other_outcome("(PASSED|SKIPPED|XFAIL|XPASS|RERUN)( \\(.*)?(" + std::string(kPytestPosition) +
                     ")?$");
-  if (test_.empty() && bytes.find("::") == bytes.npos) {  // Most writes of other runners.
+  if (test_.empty() && !bytes.contains("::")) {  // Most writes of other runners.
     is_at_line_start_ = bytes.ends_with('\n');
     return;
   }
@@ -77,7 +77,7 @@ std::string leading_pytest_id(const std::string& text) {
 
 std::optional<std::string> started_pytest_test(const std::string& line) {
   static const LogPattern start("^[^ ]+\\.[a-z]+::[^ []");
-  if (line.find("::") == line.npos || !start.match(line)) return std::nullopt;
+  if (!line.contains("::") || !start.match(line)) return std::nullopt;
   const std::string id = leading_pytest_id(line);
   return id.size() < line.size() ? std::optional(id) : std::nullopt;
 }

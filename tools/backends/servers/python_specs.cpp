@@ -28,7 +28,7 @@ bool has_pytest_begun_run(const RunnerFacts& facts) {
   static const LogPattern last_mark("[].sxX]\n");
   if (runner_of_command(facts.program) == nullptr) return false;  // Other programs load it too.
   if (facts.output.empty()) return facts.is_observed;
-  if (!facts.has_written_dot || facts.output.find("[100%]") != facts.output.npos) return false;
+  if (!facts.has_written_dot || facts.output.contains("[100%]")) return false;
   return !facts.output.ends_with('\n') || !last_mark.match(without_colors(facts.output)) ||
          options_of(facts.program, "PYTEST_ADDOPTS").find(kPytestReports) != std::string::npos;
 }
@@ -51,7 +51,7 @@ bool has_unittest_begun_run(const RunnerFacts& facts) {
   if (django.match(joined(arguments, "\n") + '\n'))
     return has_begun || (facts.is_observed && facts.libraries.contains(kDjango) &&
                          !facts.libraries.contains(kDjangoTests) && !facts.has_children &&
-                         facts.output.find("usage: ") == facts.output.npos);
+                         !facts.output.contains("usage: "));
   // With a word such as "worker", the script may do something else than run its tests.
   std::string script = main_script(arguments);
   if (script.empty() && facts.has_written_dot && arguments.back().ends_with(".py"))
@@ -71,7 +71,7 @@ bool does_unittest_withhold(const RunnerFacts& facts) {
   const Lines& arguments = facts.program.arguments;
   const std::string line = joined(arguments, " ") + ' ';
   // Many other programs import unittest.
-  return !facts.is_nested && !facts.libraries.contains(kPytest) && line.find("test") != line.npos &&
+  return !facts.is_nested && !facts.libraries.contains(kPytest) && line.contains("test") &&
          (option.match(line) || std::ranges::any_of(arguments, is_quiet_script));
 }
 

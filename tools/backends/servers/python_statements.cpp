@@ -122,7 +122,7 @@ class PythonSplitter {
     static const LogPattern spawn(
         "(^|[^A-Za-z0-9_])(run|call|check_call|check_output|getstatusoutput|Popen|system)\\(");
     const auto is_called = [&](const std::string& name) {
-      return expression.find(name + '(') != expression.npos && has_word(expression, name);
+      return expression.contains(name + '(') && has_word(expression, name);
     };
     return spawn.match(expression) || std::ranges::any_of(functions_, is_called) ||
            std::ranges::any_of(parameters_, is_called);

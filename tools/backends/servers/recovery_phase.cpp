@@ -42,7 +42,7 @@ class RecoveryPhase final : public DeploymentPhase {
     world_.kernel().at(world_.now(), [this] { hold_back_when_started(); });
     // Neither a fault nor its healing lets the replica catch up.
     world_.watch_lifecycle([this](sim::NodeId node) {
-      if (std::ranges::count(held_back_, node) != 0) world_.pause(node);
+      if (std::ranges::contains(held_back_, node)) world_.pause(node);
     });
   }
 

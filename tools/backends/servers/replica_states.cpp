@@ -51,7 +51,7 @@ std::string quoted_line(const std::string& text) {
 }
 
 bool names_missing_file(std::string_view message) {
-  return message.find("not found") != message.npos || message.find("No such file") != message.npos;
+  return message.contains("not found") || message.contains("No such file");
 }
 
 void read_replica_state(DeploymentControl& control, sim::Node& node, const Arguments& arguments,

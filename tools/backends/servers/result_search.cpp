@@ -11,7 +11,7 @@ namespace ordeal::tools {
 namespace {
 
 struct GrepCommand {
-  bool has(char option) const { return options.find(option) != options.npos; }
+  bool has(char option) const { return options.contains(option); }
 
   std::string options;  // The letters of the short options.
   std::vector<std::string> patterns;

@@ -107,7 +107,7 @@ void RetriedSteps::on_redirected_output(std::string_view bytes, int process) {
 }
 
 void RetriedSteps::note_failed_checks(std::string_view bytes, int process) {
-  if (bytes.find("FAIL") == bytes.npos) return;
+  if (!bytes.contains("FAIL")) return;
   for (const ExitCause& check : printed_failures(bytes))
     running_[process].failed_checks.insert(check.cause);
 }

@@ -72,7 +72,7 @@ void read_minitest(std::string_view text, const TestPredicate& has_run, TestRepo
     suites.read(line);
     const std::vector<std::string> title = heading.groups(line);
     const std::string kind = std::exchange(next_kind, title.empty() ? "" : title[2]);
-    if (line.find("test_") == line.npos) continue;
+    if (!line.contains("test_")) continue;
     // A filter such as grep may have removed the heading.
     if (kind.empty() ? located.match(line).has_value() : kind != "Skipped") {
       const std::string name =

@@ -27,7 +27,7 @@ bool has_minitest_begun_run(const RunnerFacts& facts) {
   if (facts.output.empty())
     return facts.is_observed && !facts.has_created_file &&
            facts.libraries.contains(kMinitestAutorun);
-  return facts.output.find("\n# Running:\n") != facts.output.npos;
+  return facts.output.contains("\n# Running:\n");
 }
 
 }  // namespace

@@ -77,7 +77,7 @@ bool is_printed_as(const ReportedTest& test, const ReportedTest& printed) {
     return may_differ_in_suite || is_spelled_as(test.suite, printed.suite);
   if (!may_differ_in_suite) return false;
   // The reports of Vitest have the file as the suite, and omit the project.
-  if (name.find(" > ") != name.npos || !printed.suite.empty()) {
+  if (name.contains(" > ") || !printed.suite.empty()) {
     const std::string path = printed.suite.empty() ? name : printed.suite + " > " + name;
     if (test.name == path || test.name.ends_with("| " + path)) return true;
   }
@@ -88,8 +88,8 @@ bool is_printed_as(const ReportedTest& test, const ReportedTest& printed) {
   return test.name.ends_with(".py::" + name) ||
          (test.name.starts_with(name + ' ') &&
           pytest_id.match(name)) ||  // See leading_pytest_id().
-         (test.name.find(" › ") != test.name.npos ? name == separator.replace_all(test.name, " ")
-                                                  : name == suite + test.name);
+         (test.name.contains(" › ") ? name == separator.replace_all(test.name, " ")
+                                    : name == suite + test.name);
 }
 
 }  // namespace ordeal::tools

@@ -46,7 +46,7 @@ void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
 void RunnerProgress::identify(int process, const RunnerSpec& spec) {
   Process& runner = running_[process];
   if (runner.specs.empty()) runner.folder = find_process_(process).folder;
-  if (std::ranges::count(runner.specs, &spec) == 0) runner.specs.push_back(&spec);
+  if (!std::ranges::contains(runner.specs, &spec)) runner.specs.push_back(&spec);
 }
 
 void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& program, int process,
@@ -75,11 +75,10 @@ void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& progr
 
 void RunnerProgress::on_file_read(const std::string& path, int process) {
   for (const std::string_view library : runner_libraries()) {
-    if (path.find(library) == path.npos || !running_[process].libraries.insert(library).second)
-      continue;
+    if (!path.contains(library) || !running_[process].libraries.insert(library).second) continue;
     libraries_.insert(library);
     for (const RunnerSpec* spec : runner_specs()) {
-      if (std::ranges::count(spec->libraries, library) != 0) identify(process, *spec);
+      if (std::ranges::contains(spec->libraries, library)) identify(process, *spec);
     }
   }
 }
@@ -112,7 +111,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
       is_mark && (bytes.size() == 1 ? is_alone : bytes.ends_with('F') || bytes.ends_with('E'));
   stream.has_written_space = bytes == " ";
 
-  if (bytes.find('\n') == bytes.npos) return;
+  if (!bytes.contains('\n')) return;
   const std::size_t begin = text.substr(0, text.size() - bytes.size()).rfind('\n') + 1;
   if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin)) ||
       (begin + bytes.size() < text.size() && runner.has_summary_in(bytes)))
@@ -268,7 +267,7 @@ UnsummarizedFailures RunnerProgress::failures() const {
     UnsummarizedFailures own = process.failures();
     const auto is_verbose = [&environment = process.program.environment](const RunnerSpec* spec) {
       return !spec->verbose_variable.empty() &&
-             std::ranges::count(environment, spec->verbose_variable) != 0;
+             std::ranges::contains(environment, spec->verbose_variable);
     };
     if (std::ranges::any_of(process.specs, is_verbose)) add(own, {std::exchange(own.tap, {})});
     own.may_withhold_failure = withholds_results(process);
@@ -297,7 +296,7 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
                     .read_file = read_file};
   if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
     if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.
-    facts.is_nested = std::ranges::count(parent->second.specs, runner.specs.front()) != 0;
+    facts.is_nested = std::ranges::contains(parent->second.specs, runner.specs.front());
   }
   for (const auto& [number, stream] : runner.streams) facts.output += stream.text;
   return std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
@@ -348,7 +347,7 @@ bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
 
 // Among the runners without events, only a test binary of Go runs its tests in its own process.
 bool RunnerProgress::Process::is_running_test() const {
-  return state.is_running || std::ranges::count(specs, "go", &RunnerSpec::buffering_parent) != 0;
+  return state.is_running || std::ranges::contains(specs, "go", &RunnerSpec::buffering_parent);
 }
 
 bool RunnerProgress::Process::writes_tap() const {

@@ -17,7 +17,7 @@ bool has_go_begun_run(const RunnerFacts& facts) {
   static const LogPattern exemption("^--?(test\\.(paniconexit0|list|fuzzworker)|h$|help$)");
   const Lines& arguments = facts.program.arguments;
   if (facts.is_nested) return false;
-  if (facts.output.find("=== RUN ") != facts.output.npos) return true;
+  if (facts.output.contains("=== RUN ")) return true;
   return facts.is_observed && !arguments.empty() && !has_match(arguments, exemption) &&
          contents_of(facts, {arguments.front()}).find("test.paniconexit0") != std::string::npos;
 }
@@ -37,7 +37,7 @@ bool does_go_withhold(const RunnerFacts& facts) {
       if (*ended == current) current.clear();
     }
   }
-  return !pending.empty() || facts.output.find("=== RUN ") == facts.output.npos;
+  return !pending.empty() || !facts.output.contains("=== RUN ");
 }
 
 bool is_go_test(const sim::process::ExecutedProgram& program) {
@@ -131,7 +131,7 @@ bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output
           "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]|" +
           std::string(kPytestExit));
   Lines lines = visible_lines(output);
-  if (std::ranges::count(lines, runner.final_failure) != 0) return false;
+  if (std::ranges::contains(lines, runner.final_failure)) return false;
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
     return !!runner.summary.match(line);
   });

@@ -65,7 +65,7 @@ void ScriptChecks::on_output(std::string_view bytes, int process) {
 void ScriptChecks::on_redirected_output(std::string_view bytes, int process) {
   static const LogPattern skip("(^|[^a-z] |\\[)(SKIP|[Ss]kip)"),
       total("[Ss]kipped[:=]? *[0-9]|[0-9] [Ss]kipped");
-  const auto has = [&](const char* text) { return bytes.find(text) != bytes.npos; };
+  const auto has = [&](const char* text) { return bytes.contains(text); };
   if (!has("FAIL") && !has("SKIP") && !has("kip")) return;
   for (const std::string& line : visible_lines(bytes)) {
     if (is_failed_check(line)) add_failed_check(line, program_of(process));
@@ -78,7 +78,7 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
   const auto [entry, is_new] = failed_.try_emplace(printed_failures(line).front().cause);
   if (!is_new || writer == 0) return;
   const auto is_message = [&](const std::string& argument) {
-    return argument.find(' ') != argument.npos && line.find(argument) != line.npos;
+    return argument.contains(' ') && line.contains(argument);
   };
   const Process* script = &running_.at(writer);
   // A program that only prints its arguments does not run if the check passes.

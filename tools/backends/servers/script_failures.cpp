@@ -141,7 +141,7 @@ std::string last_goal(const std::vector<std::string>& arguments) {
 }  // namespace
 
 void MakeFolders::add(std::string_view bytes, sim::process::Host& host, int process) {
-  if (bytes.find("make") == bytes.npos) return;
+  if (!bytes.contains("make")) return;
   for (const std::string& line : split_at(bytes, '\n')) {
     if (make_error(line).empty() && ignored_error(line).empty()) continue;
     if (const auto writer = host.find_process(process); writer && is_make(writer->name))
@@ -162,7 +162,7 @@ bool is_failed_check(const std::string& line) {
       "(^[^A-Za-z]*[^A-Za-z. ]|^|[]Z]) *FAIL(ED)?(:| -) +[0-9]+"
       "( ?(/|of|out of) ?[0-9]+)?( (check|test)s?)?( failed)? *$|FAIL(ED)?(:| -) +(0 *$|see "
       "(above|below|the ))");
-  if (line.find("FAIL") == line.npos) return false;
+  if (!line.contains("FAIL")) return false;
   const std::string text = without_colors(line);
   return check.match(text) && !total.match(text);
 }

@@ -84,10 +84,10 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
     return !has_word(text, path.substr(path.rfind('/') + 1));
   });
   for (const std::string& path : paths) {
-    if (path.find("/lib/python") != path.npos) continue;
+    if (path.contains("/lib/python")) continue;
     const std::string contents = read_file(path).value_or("");
     const bool is_data = is_python && !path.ends_with(".py") && !contents.starts_with("#!");
-    if (!is_data && contents.find('\0') == contents.npos) text += '\n' + contents;
+    if (!is_data && !contents.contains('\0')) text += '\n' + contents;
   }
   std::erase(text, '\r');
   (is_python ? split_python_text : split_shell_text)(

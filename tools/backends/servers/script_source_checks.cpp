@@ -152,7 +152,7 @@ bool ScriptSource::follows_failed_program(std::size_t index) const {
   const bool is_else =
       own.connector.empty()
           ? std::ranges::any_of(between.subspan(1), &Statement::begins_branch)
-          : std::ranges::count(between.first(between.size() - 1), "||", &Statement::connector) > 0;
+          : std::ranges::contains(between.first(between.size() - 1), "||", &Statement::connector);
   return is_else != own.is_negated && !check_patterns().test.match(own.text);
 }
 
@@ -163,9 +163,8 @@ Words ScriptSource::status_variables() const {
   Words endings, checks, variables;
   for (const Statement& each : statements_) {
     const bool is_ending = patterns.ending.match(each.text) || &each == &statements_.back();
-    const bool is_check =
-        each.text.starts_with("for ") ||
-        (has_any_word(each.text, reporters_) && each.text.find("FAILED") == each.text.npos);
+    const bool is_check = each.text.starts_with("for ") ||
+                          (has_any_word(each.text, reporters_) && !each.text.contains("FAILED"));
     if (!is_ending && !is_check) continue;
     (is_ending ? endings : checks)
         .merge(
@@ -174,8 +173,8 @@ Words ScriptSource::status_variables() const {
   for (std::size_t i = 1; i < statements_.size(); ++i) {
     const Statement& each = statements_[i];
     const std::string name = updated_variable(each.text);
-    const bool is_result = each.text.find("$?") != std::string::npos &&
-                           has_any_word(statements_[i - 1].text, reporters_);
+    const bool is_result =
+        each.text.contains("$?") && has_any_word(statements_[i - 1].text, reporters_);
     const bool is_failure = patterns.recorded_failure.match(each.text).has_value();
     if (patterns.count.match(name) && !is_failure) continue;
     if (is_failure && each.is_in_report) variables.insert(name);
@@ -198,8 +197,7 @@ bool ScriptSource::fails_silently_with(const ExecutedProgram& step, bool is_last
   return !mentions.empty() && std::ranges::all_of(mentions, [&](std::size_t i) {
     const Statement& each = statements_[i];
     const bool is_piped = each.text.find('|', each.text.rfind(name)) != std::string::npos;
-    const bool is_argument =
-        each.text.find("$(") != each.text.npos && !patterns.update.match(each.text);
+    const bool is_argument = each.text.contains("$(") && !patterns.update.match(each.text);
     if ((is_piped && !has_pipefail()) || is_argument || each.text.ends_with('&')) return false;
     if (each.keyword.empty() && each.connector.empty())
       return is_last && each.function.empty() && stops_at_errors();
@@ -222,7 +220,7 @@ bool ScriptSource::fails_silently_with(const ExecutedProgram& step, bool is_last
 bool ScriptSource::repeats_reported_check(std::size_t index) const {
   constexpr std::size_t kDistanceMax = 6;
   const std::string& text = statements_[index].text;
-  const bool reads_status = text.find("$?") != text.npos && index > 0;
+  const bool reads_status = text.contains("$?") && index > 0;
   if (has_any_word(statements_[index - (reads_status ? 1 : 0)].text, reporters_)) return true;
   Words read = {"[", "[[", "test", "not",   "is",   "eq",    "ne",
                 "0", "1",  "true", "false", "True", "False", "PASS"};
@@ -259,8 +257,7 @@ bool ScriptSource::may_have_ended_at(std::size_t index, const std::string& outpu
     std::ranges::replace(text, '\'', '"');
     for (std::string constant : split_at(text, '"')) {
       constant.erase(constant.find_last_not_of(' ') + 1);
-      if (constant.size() >= 4 && output.find(constant) != output.npos &&
-          earlier.find(constant) == earlier.npos)
+      if (constant.size() >= 4 && output.contains(constant) && !earlier.contains(constant))
         return false;
     }
   }
@@ -275,7 +272,7 @@ bool ScriptSource::records_comparison(std::size_t index, const Words& written) c
   read.erase(updated_variable(text));
   return !statements_[index].condition && check_patterns().comparison.match(text) &&
          std::ranges::none_of(read, [&](auto& word) { return written.contains(word); }) &&
-         (text.find("$?") == text.npos || check_patterns().test.match(statements_[index - 1].text));
+         (!text.contains("$?") || check_patterns().test.match(statements_[index - 1].text));
 }
 
 // Returns true if statement `index` may end the script with `code`, and prints nothing.

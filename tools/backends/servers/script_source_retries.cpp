@@ -82,7 +82,7 @@ std::set<std::size_t> ScriptSource::named_calls_of(const ExecutedProgram& step) 
       return !reused.contains(alias) && has(alias);
     };
     return std::ranges::any_of(aliases, has_alias) ||
-           (has(words[0]) && (words.size() == 1 || has(words[1]) || text.find('$') != text.npos));
+           (has(words[0]) && (words.size() == 1 || has(words[1]) || text.contains('$')));
   };
   for (std::size_t count = SIZE_MAX; !words.empty() && count != aliases.size();) {
     count = aliases.size();
@@ -150,8 +150,7 @@ bool ScriptSource::decides_repetition(std::size_t call, const std::set<std::size
   const std::optional<std::size_t> end = repetition_of(call, calls);
   if (!end) return false;
   const Statement& next = statements_[call + 1];
-  if (patterns.filter.match(own.text) && !has_pipefail() &&
-      next.text.find("PIPESTATUS") == std::string::npos)
+  if (patterns.filter.match(own.text) && !has_pipefail() && !next.text.contains("PIPESTATUS"))
     return false;
   if (own.is_in_loop_condition()) return true;
   const bool is_condition = !own.keyword.empty() || !own.connector.empty();
@@ -210,7 +209,7 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   const auto is_discarded = [&](std::size_t call) {
     const Statement& own = statements_[call];
     if (overwrites_status(call, calls)) return true;
-    if (own.text.ends_with('&') || own.text.find("$(") != own.text.npos) return false;
+    if (own.text.ends_with('&') || own.text.contains("$(")) return false;
     if (patterns.filter.match(own.text) && !has_pipefail())
       return !has_statement(patterns.pipe_status);
     const auto next = std::find_if(

@@ -48,7 +48,7 @@ void reject_unused_settings(ParseContext& context, const Value& section) {
   const std::string text = resolved_text(context.scenario);
   for (const Key& name : section.keys) {
     const std::string placeholder = "{settings." + name.text + '}';
-    if (text.find(placeholder) != std::string::npos) continue;
+    if (text.contains(placeholder)) continue;
     context.document.error(codes::kNoSuchSetting, name.location,
                            "the setting " + name.text + " has no effect",
                            "write " + placeholder + " in a command, a variable or a file");

@@ -16,8 +16,7 @@ using sim::process::WaitingThreads;
 
 bool mentions_any(const std::string& line, std::initializer_list<const char*> words) {
   const std::string lower = lower_case(line);
-  return std::ranges::any_of(words,
-                             [&](const char* word) { return lower.find(word) != lower.npos; });
+  return std::ranges::any_of(words, [&](const char* word) { return lower.contains(word); });
 }
 
 bool reports_error(const std::string& line) {
@@ -95,9 +94,8 @@ Suspicion suspicion_of(const std::string& log, const Diagnosis& diagnosis) {
     std::erase_if(line, [](char c) { return !is_letter(c); });  // Times and ids vary.
     errors.insert(std::move(line));
   }
-  const bool names_path = std::ranges::any_of(diagnosis.paths, [&](const PathProblem& problem) {
-    return log.find(problem.path) != log.npos;
-  });
+  const bool names_path = std::ranges::any_of(
+      diagnosis.paths, [&](const PathProblem& problem) { return log.contains(problem.path); });
   return {names_path, errors.size(), diagnosis.paths.size()};
 }
 

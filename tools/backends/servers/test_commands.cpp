@@ -107,7 +107,7 @@ void prepend_options(const std::string& name, const std::string& options,
 void request_test_report(sim::process::Command& command, std::size_t number,
                          const FileReader& read_file) {
   const std::string line = '/' + joined(command.arguments, "\n") + '\n';
-  const auto has = [&](const char* part) { return line.find(part) != line.npos; };
+  const auto has = [&](const char* part) { return line.contains(part); };
   if ((has("/pytest\n") || has("\npytest\n")) && !has("junit"))
     prepend_options("PYTEST_ADDOPTS",
                     std::string("--junitxml=") + kPytestReports + std::to_string(number) + ".xml",

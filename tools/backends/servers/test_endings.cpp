@@ -173,7 +173,7 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
     if (test || !name.empty()) follows_failure = is_failure;
     // A test is listed again if its tear-down fails.
     bool is_second = !name.empty() && !finished.insert(name).second;
-    if (test && line.find(" RERUN") == line.npos) is_second |= !started.insert(*test).second;
+    if (test && !line.contains(" RERUN")) is_second |= !started.insert(*test).second;
     if (is_failure)
       pending.tests.push_back({name + (is_second && outcome == "ERROR" ? kTeardownSuffix : "")});
     const bool is_summary = summary.match(line).has_value();

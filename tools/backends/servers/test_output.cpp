@@ -227,7 +227,7 @@ bool has_printed_test(const std::vector<ReportedTest>& printed, const ReportedTe
 }
 
 bool is_summary_title(const std::string& line) {
-  return line.find("= short test summary info =") != line.npos;
+  return line.contains("= short test summary info =");
 }
 
 }  // namespace
@@ -257,8 +257,8 @@ Lines TestOutput::excerpt(const ReportedTest* test) const {
   });
   if (test != nullptr && !test->details.empty()) return excerpt_of(visible_lines(test->details), 0);
   const std::string name = test != nullptr ? test->name.substr(test->name.rfind(':') + 1) : "";
-  const auto own = std::find_if(
-      first, lines.end(), [&](const std::string& line) { return line.find(name) != line.npos; });
+  const auto own = std::find_if(first, lines.end(),
+                                [&](const std::string& line) { return line.contains(name); });
   return excerpt_of(lines,
                     static_cast<std::size_t>((own != lines.end() ? own : first) - lines.begin()));
 }
@@ -268,7 +268,7 @@ Lines TestOutput::excerpt(const ReportedTest* test) const {
 bool TestOutput::explains_exit(int code) const {
   constexpr int kUsualCodes[] = {1, 2, 8, 42, 100, 101, 123};
   const bool is_usual =
-      std::ranges::count(kUsualCodes, code) != 0 ||
+      std::ranges::contains(kUsualCodes, code) ||
       code <= std::ranges::count(cases, ReportedTest::Result::failed, &ReportedTest::result);
   const bool ends_with_exception = !lines.empty() &&
                                    output_patterns().uncaught_exception.match(lines.back()) &&
@@ -352,7 +352,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_junit(std::string(text), report);
   for (const std::string& path : files.reports) {
     const std::string contents = files.read(path).value_or("");
-    if (path.starts_with(kGoogleTestReports) && contents.find("<failure") != contents.npos &&
+    if (path.starts_with(kGoogleTestReports) && contents.contains("<failure") &&
         has_ctest_passed(output.lines))
       continue;  // CTest has repeated that program, or has expected its failure.
     output.has_failed_fast |=

@@ -102,7 +102,7 @@ std::span<const std::string> yaml_block(std::span<const std::string> following) 
 // Node.js states in the YAML block of a test whether only its subtests have failed.
 bool has_own_error(std::span<const std::string> block) {
   for (const std::string& line : block) {
-    if (line.find(" failureType: ") != line.npos) return !line.ends_with("'subtestsFailed'");
+    if (line.contains(" failureType: ")) return !line.ends_with("'subtestsFailed'");
   }
   return false;
 }
@@ -111,7 +111,7 @@ bool has_own_error(std::span<const std::string> block) {
 // of the real test.
 bool is_output_of_tape(const std::vector<std::string>& lines) {
   const auto is_total = [](const std::string& line) { return line.starts_with("# tests "); };
-  return std::ranges::count(lines, "TAP version 13") != 0 && std::ranges::any_of(lines, is_total) &&
+  return std::ranges::contains(lines, "TAP version 13") && std::ranges::any_of(lines, is_total) &&
          std::ranges::none_of(lines, [](const std::string& line) {
            return line.starts_with("# Subtest") || line.starts_with("# duration_ms");
          });
@@ -311,9 +311,9 @@ void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
       glued("^([^ ].*)--- (PASS|FAIL|SKIP): ([^ ]+) \\([0-9.]+s\\)(\\\\n\"})?$");
   std::vector<ReportedTest> cases;
   for (const std::string& line : lines) {
-    if (line.find("--- ") == line.npos) continue;
+    if (!line.contains("--- ")) continue;
     std::vector<std::string> parts = outcome.groups(line);
-    if (parts.empty() && line.find("\"Output\":\" ") == line.npos) parts = glued.groups(line);
+    if (parts.empty() && !line.contains("\"Output\":\" ")) parts = glued.groups(line);
     if (parts.empty()) continue;
     cases.push_back({line.starts_with('{') ? without_json_escapes(parts[3]) : parts[3], "",
                      parts[2] == "PASS"   ? CaseResult::passed

@@ -238,7 +238,7 @@ void TestRunner::start_driver() {
   std::ranges::copy(tests_of(Kind::serial_driver), std::back_inserter(drivers));
   std::erase_if(drivers, [this](const Test* each) { return !world_.is_up(each->node->id()); });
   if (drivers.empty()) return;
-  if (std::ranges::count(drivers, next_driver_) == 0)
+  if (!std::ranges::contains(drivers, next_driver_))
     next_driver_ = drivers[runner().draw_below("test_driver", drivers.size())];
   const auto count = [this](Kind kind) {
     const auto is_of_kind = [kind](const auto& each) { return each->test->kind == kind; };

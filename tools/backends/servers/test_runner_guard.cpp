@@ -136,7 +136,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   if (now.namesakes == 0 && (output.has_failed(key) || kept.namesakes > 1))
     now.namesakes = output.count_namesakes(key, declared);
   const bool has_left_file =
-      has_file && std::ranges::count(observed.files_of(ReportedTest::Result::passed), file) == 0;
+      has_file && !std::ranges::contains(observed.files_of(ReportedTest::Result::passed), file);
   guard_doubt_ = observed.has_passed(output).value_or(is_in_text)
                      ? doubt_about_passed_test(own.name, kept, now, has_left_file)
                      : doubt_about_unlisted_test(own.name);
@@ -201,7 +201,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   const std::vector<ExitCause> printed =
       printed_failures(lost.empty() ? std::string_view() : execution.output);
   for (const std::string& check : lost) {
-    const bool is_visible = std::ranges::count(printed, check, &ExitCause::cause) != 0;
+    const bool is_visible = std::ranges::contains(printed, check, &ExitCause::cause);
     if (!is_visible || !output.cases.empty() || control_.failures().is_known(name, {"", check}) ||
         follows_server_failure(execution, {"", check}))
       continue;
@@ -214,8 +214,8 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
       control_.failures().is_known(name, {"", cause}))
     return;
   if ((execution.steps && execution.steps->has_target_failed(cause)) ||
-      std::ranges::count(printed_failures(execution.output, execution.make_folders, true), cause,
-                         &ExitCause::cause) != 0)
+      std::ranges::contains(printed_failures(execution.output, execution.make_folders, true), cause,
+                            &ExitCause::cause))
     suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
                         kUnconfirmedFailureCode);
 }

@@ -235,8 +235,8 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
     output.has_run_nothing = !has_other_purpose;
   output.has_run_nothing |=
       test.kind != Kind::first && execution.has_run_only_make && is_idle_make(output.lines);
-  output.has_run_nothing &= std::ranges::count(progress.test_events(), RunnerEvent::Kind::passed,
-                                               &RunnerEvent::kind) == 0;
+  output.has_run_nothing &=
+      !std::ranges::contains(progress.test_events(), RunnerEvent::Kind::passed, &RunnerEvent::kind);
 }
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {

@@ -21,7 +21,7 @@ namespace {
 // `node --test` does not report the death of a file's process after one of its tests has failed.
 // That process sends `events` to its parent, the last of which is a summary.
 bool is_lost_worker(const ChildExit& child, const std::string& events) {
-  const auto has = [&](const char* text) { return events.find(text) != events.npos; };
+  const auto has = [&](const char* text) { return events.contains(text); };
   return child.program.name == "node" && child.parent_name == "node" && has("test:fail") &&
          (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
@@ -74,7 +74,7 @@ void TestSteps::on_redirected_output(std::string_view bytes, int process) {
 // Returns true if `bytes` has a `FAIL:` line.
 bool TestSteps::add_output(std::string_view bytes) {
   append_output(recipe_output_, bytes);
-  if (bytes.find("FAIL") == bytes.npos) return false;
+  if (!bytes.contains("FAIL")) return false;
   std::vector<std::string> lines = split_at(bytes, '\n');
   std::erase_if(lines, std::not_fn(is_failed_check));
   failed_checks_.insert(lines.begin(), lines.end());

@@ -64,9 +64,8 @@ bool is_tear_down(const std::string& receiver, const std::string& caller) {
   static const LogPattern own("^testing[.:]"),
       inlined("HasFailure|Test(Result|Suite)::(Passed|Failed)");
   if (own.match(receiver))
-    return inlined.match(receiver) && !own.match(caller) && caller.find("TearDown") != caller.npos;
-  return receiver.find("TearDown") != receiver.npos ||
-         caller.starts_with("testing.(*common).Cleanup");
+    return inlined.match(receiver) && !own.match(caller) && caller.contains("TearDown");
+  return receiver.contains("TearDown") || caller.starts_with("testing.(*common).Cleanup");
 }
 
 }  // namespace
@@ -143,7 +142,7 @@ std::vector<MaskedResult> TestSteps::compiled_results() {
 bool TestSteps::has_known_go_test(const Process& process) const {
   static const LogPattern start("=== RUN +([^ ]+)$"), outcome("--- [A-Z]+: ([^ ]+)");
   const std::string text = process.output + process.redirected_output;
-  if (text.find("=== RUN ") == text.npos) return is_listed_("");
+  if (!text.contains("=== RUN ")) return is_listed_("");
   std::set<std::string> pending;
   for (const std::string& line : visible_lines(text)) {
     if (const auto name = start.match(line)) pending.insert(*name);

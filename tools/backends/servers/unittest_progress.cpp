@@ -57,7 +57,7 @@ UnittestProgress read_unittest_progress(const std::vector<std::string>& lines) {
       parts.clear();
     if (fixture.match(line) || details.match(line)) {
       is_in_test = false;
-    } else if (!parts.empty() && (line.starts_with("test") || line.find(") ... ") != line.npos)) {
+    } else if (!parts.empty() && (line.starts_with("test") || line.contains(") ... "))) {
       const ReportedTest test = unittest_case(parts[1], parts[2]);
       // A test is listed again if its tear-down also fails.
       if (!is_in_test || !has_test({tests.back().test}, test)) tests.push_back({test});

@@ -121,7 +121,7 @@ class GraphReader {
   bool is_new_name(const Value& name, const std::string& section) {
     const std::string subject = section == "services" ? "a service" : "a request class";
     if (!read_name(document_, name, "the name of " + subject)) return false;
-    const bool has_dot = name.text.find('.') != std::string::npos;
+    const bool has_dot = name.text.contains('.');
     if (!has_dot && (section != "services" || !is_reserved_node_name(name.text))) return true;
     document_.error(
         codes::kBadName, name.location, '"' + name.text + "\" cannot be the name of " + subject,

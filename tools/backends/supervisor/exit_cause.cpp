@@ -80,7 +80,7 @@ std::string bare_function(const std::string& symbol) {
       "\\(anonymous "
       "namespace\\)::|::h[0-9a-f]{16}$|\\.(cold|part|isra|constprop|lto_priv|abi0)(\\..*)?$");
   const std::string name = noise.replace_all(symbol, "");
-  return name.find(".(") != name.npos ? name : name.substr(0, name.find('('));
+  return name.contains(".(") ? name : name.substr(0, name.find('('));
 }
 
 std::string without_folder(const std::string& path) { return path.substr(path.rfind('/') + 1); }
@@ -117,8 +117,8 @@ std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
                                              const std::string& message = "") {
   const std::optional<SourceFrame> inner = own_frame(frames);
   const auto has_message = [&](const SourceFrame& frame) {
-    return !message.empty() && (frame.source.find('"' + message + '"') != std::string::npos ||
-                                frame.source.find('\'' + message + '\'') != std::string::npos);
+    return !message.empty() && (frame.source.contains('"' + message + '"') ||
+                                frame.source.contains('\'' + message + '\''));
   };
   const bool is_quoted = std::ranges::any_of(frames, has_message);
   std::erase_if(frames, [&](const SourceFrame& frame) {
@@ -165,7 +165,7 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
   std::vector<SourceFrame> native;
   for (const sim::process::Frame& each : stack) {
     std::string function = bare_function(each.function);
-    if (function.find('<') != function.npos) function = without_return_type(function);
+    if (function.contains('<')) function = without_return_type(function);
     if (frame_patterns().foreign_binary.match(each.site) ||
         (each.site.starts_with("node+") && (is_node_js || function.empty())) ||
         (is_static && frame_patterns().c_library_function.match(function)))
@@ -222,8 +222,7 @@ std::string rethrown_exception(std::string_view output,
       "^terminate called after throwing an instance of '([^\n]*)'(\n +what\\(\\): *([^\n]*))?");
   const std::size_t last = std::min(output.rfind("terminate called after"), output.size());
   const std::vector<std::string> parts = report.groups(std::string(output.substr(last)));
-  if (parts.empty() ||
-      std::ranges::count(stack, "__cxa_throw", &sim::process::Frame::function) != 0)
+  if (parts.empty() || std::ranges::contains(stack, "__cxa_throw", &sim::process::Frame::function))
     return "";
   static const LogPattern opening(
       "^([Ff]ailed to|[Uu]nable to|[Cc]ould not|[Cc]an(not|'t)|[Ee]rror( while| in)?) ");

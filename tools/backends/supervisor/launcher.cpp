@@ -99,7 +99,7 @@ void Launcher::add_file(const std::string& argument, Files files) {
     show_path(argument, options_.visible_paths);
   }
   const bool is_program = programs_.contains(argument);
-  const bool is_in_path = is_program && argument.find('/') == std::string::npos;
+  const bool is_in_path = is_program && !argument.contains('/');
   if (!fs::is_regular_file(argument, ignored) || is_in_path) return;
   const fs::path file = fs::canonical(argument, ignored);
   const fs::path named =

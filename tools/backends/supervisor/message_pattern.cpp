@@ -46,7 +46,7 @@ std::string exit_message_pattern(std::string_view output) {
       inner_clause("^.*[a-z]: ([a-z]+ [a-z]+) [^:]+: (not found|no such [a-z]+|already exists)$");
   const std::string words = message_pattern(line);
   const std::string detail = type.match(line).value_or(inner_clause.match(line).value_or(""));
-  if (words.find(detail) != words.npos) return words;
+  if (words.contains(detail)) return words;
   return words.empty() ? detail : words + ' ' + detail;
 }
 

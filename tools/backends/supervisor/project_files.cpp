@@ -28,7 +28,7 @@ void add_entries(const std::filesystem::path& folder, const PathList& hidden, in
     const bool is_generated =
         (name.starts_with('.') && (dot_folders == DotFolders::skip || tool_folder.match(name))) ||
         name == "node_modules" || name == "venv" || name == "__pycache__" ||
-        std::ranges::count(hidden, entry.path()) != 0;
+        std::ranges::contains(hidden, entry.path());
     if (is_folder ? is_generated || depth == 0 : !is_host_file(entry.path())) continue;
     paths.push_back(entry);
     if (is_folder) add_entries(entry, hidden, depth - 1, dot_folders, paths);
@@ -52,7 +52,7 @@ void add_path_components(const std::string& text, std::set<std::string>& names) 
     end = std::min(text.find_first_not_of(kLetters, begin), text.size());
     const char before = begin > 0 ? text[begin - 1] : ' ', after = text[end];
     std::string word = text.substr(begin, end - begin);
-    if (word.find('.') != word.npos || before == '/' || after == '/' ||
+    if (word.contains('.') || before == '/' || after == '/' ||
         (before == after && (after == '"' || after == '\'')))
       names.insert(std::move(word));
   }

@@ -18,7 +18,7 @@ inline bool is_shell_utility(std::string_view name) {
       "rmdir",     "sed",       "seq",   "sh",      "sleep",   "sort",  "stat",     "sync",
       "tail",      "tee",       "test",  "timeout", "tini",    "touch", "tr",       "true",
       "wc",        "which",     "xargs", "zsh"};
-  return std::ranges::count(kNames, name) != 0;
+  return std::ranges::contains(kNames, name);
 }
 
 /// Returns true for a shell or Python.

@@ -45,7 +45,7 @@ std::string without_ignored_exceptions(std::string_view output) {
   static const LogPattern report(
       "(^|\n)Exception ignored [^\n]*\nTraceback [^\n]*\n( [^\n]*\n)+[^\n]*");
   const std::string text(output);
-  return text.find("Exception ignored ") == text.npos ? text : report.replace_all(text, "");
+  return !text.contains("Exception ignored ") ? text : report.replace_all(text, "");
 }
 
 std::string with_logged_traceback(std::string_view output) {
@@ -104,7 +104,7 @@ Traceback final_traceback(std::string_view output) {
     } else if (is(patterns.go)) {
       add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
     } else if (line.starts_with("\tpanic: ")) {
-      traceback.has_second_panic |= line.find(panic) == line.npos;
+      traceback.has_second_panic |= !line.contains(panic);
     } else if (is(patterns.rust)) {
       add({"", parts[2]}, true);
     } else if (line.starts_with("(Use `node --trace-uncaught")) {  // The value is not an Error.

@@ -91,7 +91,7 @@ bool is_uncaught(const Traceback& traceback, const std::string& handlers, const 
 bool has_outside_cause(const Traceback& traceback, const std::string& text, BugScope scope) {
   std::string errors = traceback.heading.substr(traceback.heading.find("': ") + 1);
   for (const std::string& line : split_at(text, '\n')) {
-    if (is_exception_line(line) || line.find("[cause]: ") != line.npos ||
+    if (is_exception_line(line) || line.contains("[cause]: ") ||
         worker_patterns().ruby_class.match(line))
       errors += '\n' + line.substr(line.find("': ") + 1);
   }
@@ -123,7 +123,7 @@ bool ends_with_bug(std::string_view output, const FileReader& read_source, BugSc
   const bool is_from_own_code = own_frame({innermost}).has_value();
   if (patterns.programming_error.match(type)) {
     return (is_fatal || is_from_own_code) && !patterns.failed_fetch.match(traceback.heading) &&
-           text.find("[cause]: ") == text.npos;
+           !text.contains("[cause]: ");
   }
   const bool is_raised = traceback.is_python
                              ? patterns.python_raise.match(innermost.source).has_value()

@@ -186,7 +186,7 @@ Verdict verdict_if(const checkers::HistoryChecker& history_checker,
 void set_initial(const std::vector<std::string>& arguments, checkers::History& history,
                  checkers::Semantics& semantics) {
   history.forget_initial_values();  // the reader's guesses
-  if (std::ranges::count(arguments, "unknown") > 0) {
+  if (std::ranges::contains(arguments, "unknown")) {
     find_initial_values(history, checkers::FirstReads::before_any_write);
     find_initial_values(history, checkers::FirstReads::all);
   }

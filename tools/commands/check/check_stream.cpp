@@ -75,8 +75,7 @@ class StreamCheck {
       const std::string_view lines(beginning.data(), beginning.rfind('\n') + 1);
       const checkers::HistoryFormat* format = checkers::detect_format(lines, request_.format);
       if (format == nullptr && lines.size() >= checkers::kFormatSniffBytes) return nullptr;
-      if (format != nullptr && (!format->is_streamable || lines.find("invoke") != lines.npos))
-        return format;
+      if (format != nullptr && (!format->is_streamable || lines.contains("invoke"))) return format;
     }
     return checkers::detect_format(beginning, request_.format);
   }

@@ -29,7 +29,7 @@ std::optional<std::string> flag_against_streaming(const CheckRequest& request) {
       {classifies, "--classify"},
       {request.missing.has_value(), "--missing"},
       {request.info != CheckRequest().info, "--info " + request.info},
-      {std::ranges::count(request.initial, "unknown") > 0, "--initial unknown"}};
+      {std::ranges::contains(request.initial, "unknown"), "--initial unknown"}};
   for (const auto& [is_given, flag] : flags) {
     if (is_given) return flag;
   }
@@ -73,7 +73,7 @@ void StreamObserver::add(const checkers::Operation& operation) {
   operations_ += operation.is_pending();
   has_update_ = has_update_ || !is_read;
   if (!operation.is_ok()) return;
-  if (std::ranges::count(samples_, operation.function, &checkers::Operation::function) == 0) {
+  if (!std::ranges::contains(samples_, operation.function, &checkers::Operation::function)) {
     samples_.push_back(operation);
   }
   if (is_read) return;

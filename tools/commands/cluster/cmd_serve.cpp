@@ -73,7 +73,7 @@ ClientResponse command_response(const Args& tokens, const protocols::ProtocolSpe
       const sim::Node* node = client.host().world().find(value);
       if (known.args[i].kind == "node" &&
           (node == nullptr ||
-           std::ranges::count(client.host().cluster().all_nodes(), node->id()) == 0))
+           !std::ranges::contains(client.host().cluster().all_nodes(), node->id())))
         return refusal("there is no server " + value);
     }
     const protocols::CommandStatus status = client.run_command(command);
@@ -94,7 +94,7 @@ ClientResponse operation_response(const std::string& request, const ValidatedSce
     return refusal("not a request of the " + std::string(workload.name) + " workload, which has " +
                    std::string(workload.records) + "; see the examples in --help");
   }
-  if (std::ranges::count(spec.clients.unsupported_functions, function) != 0)
+  if (std::ranges::contains(spec.clients.unsupported_functions, function))
     return refusal(spec.name + " does not support " + function);
   if (operation->has_text_values() && !spec.clients.accepts_text_values)
     return refusal(spec.name + " supports only integer values");

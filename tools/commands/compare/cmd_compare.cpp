@@ -159,7 +159,7 @@ Result<ExitCode> compare_values(const Invocation& call, const RunFlags& flags) {
   SetOption varied;
   const bool is_set = read_set_option(*call.value(flag::kVary), varied);
   const std::vector<std::string> values = varied_values(varied.value);
-  if (!is_set || values.size() < 2 || std::ranges::count(values, "") != 0) {
+  if (!is_set || values.size() < 2 || std::ranges::contains(values, "")) {
     return usage_error("CLI006",
                        "--vary needs a key and at least two values, such as network.loss=0%,5%");
   }

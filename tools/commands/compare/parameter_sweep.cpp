@@ -89,7 +89,7 @@ std::vector<Estimate> estimates_of(const std::vector<std::vector<Metric>>& runs)
   std::vector<Estimate> estimates;
   for (const std::vector<Metric>& run : runs) {
     for (const Metric& metric : run) {
-      if (std::ranges::count(estimates, metric.name, &Estimate::name) != 0) continue;
+      if (std::ranges::contains(estimates, metric.name, &Estimate::name)) continue;
       estimates.push_back(estimate_of(metric, runs));
     }
   }
@@ -116,7 +116,7 @@ const Estimate* ParameterSweep::Row::find(const std::string& name) const {
 
 void ParameterSweep::add(Row row, const Scenario& varied) {
   for (const std::string& name : main_metric_names(varied)) {
-    if (row.find(name) && std::ranges::count(main_metrics, name) == 0) main_metrics.push_back(name);
+    if (row.find(name) && !std::ranges::contains(main_metrics, name)) main_metrics.push_back(name);
   }
   rows.push_back(std::move(row));
 }

@@ -26,8 +26,8 @@ constexpr const char* kInitFaults =
 std::string flow_scalar(const std::string& word) {
   constexpr std::string_view kSpecial[] = {"",   "-",  "null", "true", "false", "yes",
                                            "no", "on", "off",  "y",    "n"};
-  const bool is_plain = has_only_word_characters(word, "_-./=") &&
-                        std::ranges::count(kSpecial, lower_case(word)) == 0;
+  const bool is_plain =
+      has_only_word_characters(word, "_-./=") && !std::ranges::contains(kSpecial, lower_case(word));
   return is_plain ? word : compact_json(word);
 }
 
@@ -99,14 +99,14 @@ Status copy_setup_action(const fs::path& shared, std::ostream& out) {
 bool check_compose_file(const Invocation& call, const std::string& compose) {
   const std::vector<Diagnostic> diagnostics = read_compose_file(compose).diagnostics;
   for (const Diagnostic& each : diagnostics) call.env.err << render(each, call.err_style().color);
-  return std::ranges::count(diagnostics, Severity::error, &Diagnostic::severity) == 0;
+  return !std::ranges::contains(diagnostics, Severity::error, &Diagnostic::severity);
 }
 
 bool git_ignores_runs() {
   constexpr std::string_view kPatterns[] = {"runs", "runs/", "/runs", "/runs/"};
   return std::ranges::any_of(split_at(read_file_or_empty(".gitignore"), '\n'),
                              [&](const std::string& line) {
-                               return std::ranges::count(kPatterns, without_blanks(line)) > 0;
+                               return std::ranges::contains(kPatterns, without_blanks(line));
                              });
 }
 

@@ -30,9 +30,8 @@ Words node_test_command() {
   const Json& scripts = package["scripts"];
   if (!scripts.contains("test") || !scripts["test"].is_string()) return {};
   const std::string script = scripts["test"];
-  if (script.empty() || script.find("no test specified") != std::string::npos) return {};
-  if (script.find("--watchAll") != std::string::npos)
-    return {"npm", "test", "--", "--watchAll=false"};
+  if (script.empty() || script.contains("no test specified")) return {};
+  if (script.contains("--watchAll")) return {"npm", "test", "--", "--watchAll=false"};
   // Node alone starts faster than through npm, but only npm runs a shell and the hooks.
   const bool needs_npm = !script.starts_with("node ") || scripts.contains("pretest") ||
                          scripts.contains("posttest") ||

@@ -115,8 +115,7 @@ Result<SavedRegression> rewrite_regression(const fs::path& file, Scenario regres
   for (const std::string& line : split_at(read_file_or_empty(file), '\n')) {
     // A number sign within a value is also in the resolved text.
     const std::size_t start = (' ' + line).find(" #");
-    if (start == 0 ||
-        (start != std::string::npos && resolved.find(line.substr(start)) == std::string::npos))
+    if (start == 0 || (start != std::string::npos && !resolved.contains(line.substr(start))))
       head += line.substr(start) + '\n';
   }
   return write_with_head(file, head, std::move(regression), spec);

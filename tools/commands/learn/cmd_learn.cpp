@@ -107,7 +107,7 @@ class Lesson {
     for (const CourseLanguage& language : course_languages()) {
       if (fs::exists(language.starter_of(exercise))) available.push_back(language.name);
     }
-    if (std::ranges::count(available, context_.language) != 0) return {};
+    if (std::ranges::contains(available, context_.language)) return {};
     const std::string own_code = "start with a program of your own: --reuse DIR";
     if (!available.empty()) {
       return Error{ExitCode::not_found, "this exercise has no starter code in " +
@@ -285,7 +285,7 @@ Status validate_learn_flags(const Invocation& call) {
   }
   if (const auto text = call.value(flag::kSeeds)) {
     const std::optional<SeedRange> seeds = parse_seeds(*text);
-    if (!seeds || (seeds->last == 0 && text->find('.') == std::string::npos)) {
+    if (!seeds || (seeds->last == 0 && !text->contains('.'))) {
       return bad_value("--seeds", "a range such as 1..200", *text);
     }
   }

@@ -227,7 +227,7 @@ void add_workload_and_checks(const Invocation& call, ScenarioLines& lines) {
     auto model = call.value(flag::kModel);
     if (model && checker != nullptr && reads_option(*checker, "", "model")) {
       const checkers::ModelSpec* aliased = checkers::find_model(*model);
-      if (aliased != nullptr && std::ranges::count(checker->models(), *model) == 0)
+      if (aliased != nullptr && !std::ranges::contains(checker->models(), *model))
         model = aliased->name;
       check += ": {model: " + yaml_scalar(*model) + '}';
     }

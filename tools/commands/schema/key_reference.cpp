@@ -16,8 +16,7 @@ std::string type_text(const Codec& type) {
   if (type.form == Form::choice || type.form == Form::any_of) return text;
   std::string name = schema::form_name(type.form);
   std::ranges::replace(name, '_', ' ');
-  if (!parts.empty())
-    return name + " of " + (text.find(" or ") == text.npos ? text : '(' + text + ')');
+  if (!parts.empty()) return name + " of " + (!text.contains(" or ") ? text : '(' + text + ')');
   if (type.form != Form::count && type.form != Form::decimal) return name;
   return name + " from " + std::to_string(type.minimum) +
          (type.maximum >= INT64_MAX ? "" : " to " + std::to_string(type.maximum));

@@ -157,7 +157,7 @@ Json Writer::of(const Codec& type) {
   using enum Form;
   constexpr std::array kDefinedOnce = {text,     name,   boolean,        fraction,
                                        duration, offset, duration_range, rate};
-  const bool is_named = type.form > single_key || std::ranges::count(kDefinedOnce, type.form) != 0;
+  const bool is_named = type.form > single_key || std::ranges::contains(kDefinedOnce, type.form);
   if (type.id.empty() && !is_named) return unnamed(type);
   return named(type.id.empty() ? form_name(type.form) : type.id, [&] { return unnamed(type); });
 }

@@ -153,7 +153,7 @@ Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
   Environment& env = call.env;
   const std::vector<std::string>& servers = run.scenario.scenario.nodes;
   for (const std::string& name : only) {
-    if (std::ranges::count(servers, name) > 0) continue;
+    if (std::ranges::contains(servers, name)) continue;
     return usage_error("CLI006",
                        "--at shows the states of " + comma_list(servers) + ", but not of " + name);
   }

@@ -34,7 +34,7 @@ std::string call_json(const CallLogEntry& entry) {
 
 void add_call(std::string& text, const CallLogEntry& entry, const TraceViewOptions& requested) {
   if (entry.time < requested.from || entry.time > requested.to) return;
-  if (!requested.nodes.empty() && std::ranges::count(requested.nodes, entry.node) == 0) return;
+  if (!requested.nodes.empty() && !std::ranges::contains(requested.nodes, entry.node)) return;
   if (!text.empty() && requested.format == Format::json) text.insert(text.size() - 1, ",");
   text += (requested.format == Format::human ? call_line(entry) : call_json(entry)) + '\n';
 }

@@ -37,7 +37,7 @@ class TraceFormatter {
 
  private:
   bool is_requested_kind(sim::EventKind kind) const {
-    return requested_.kinds.empty() || std::ranges::count(requested_.kinds, kind) != 0;
+    return requested_.kinds.empty() || std::ranges::contains(requested_.kinds, kind);
   }
   bool is_shown(std::uint64_t index) const {
     const sim::TraceEvent& event = result_.trace.events[index - 1];
@@ -46,7 +46,7 @@ class TraceFormatter {
     if (event.time < requested_.from || event.time > requested_.to) return false;
     if (requested_.nodes.empty()) return true;
     return event.node != sim::kNoNode &&
-           std::ranges::count(requested_.nodes, result_.node_names[event.node.value]) != 0;
+           std::ranges::contains(requested_.nodes, result_.node_names[event.node.value]);
   }
 
   std::string legend() const {

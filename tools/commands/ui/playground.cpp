@@ -54,8 +54,8 @@ Json example_operations(const LiveRun& run) {
   }
   for (const protocols::FunctionSpec& function : protocols::function_table()) {
     const std::string name(function.name);
-    if (std::ranges::count(workload.functions, function.function) == 0 ||
-        std::ranges::count(scenario.backend->spec().clients.unsupported_functions, name) != 0)
+    if (!std::ranges::contains(workload.functions, function.function) ||
+        std::ranges::contains(scenario.backend->spec().clients.unsupported_functions, name))
       continue;
     // A client program need not implement the optional operation.
     if (function.function == protocols::Function::remove && scenario.traits().runs_processes &&

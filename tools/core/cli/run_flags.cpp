@@ -82,7 +82,7 @@ Status read_seeds(const Invocation& call, const std::optional<std::string>& seed
         Source{"SIM_SEEDS", call.env.variable("SIM_SEEDS"), false}}) {
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
     auto range = parse_seeds(*source.word);
-    const bool is_number = source.word->find('.') == std::string::npos;
+    const bool is_number = !source.word->contains('.');
     if (range && !source.is_single && is_number) range->first = 1;  // "--seeds 20" means 1..20
     if (!range || range->first > range->last || (source.is_single && !is_number)) {
       return bad_value(

@@ -321,7 +321,7 @@ bool may_have_known_crash(const Scenario& scenario) {
 bool is_known_crash_of_node(const Scenario& scenario, const sim::Failure& failure) {
   const std::string_view code = crash_code(failure);
   return !code.empty() && code != kStallCode &&
-         std::ranges::count(scenario.nodes, failure.node) != 0 &&
+         std::ranges::contains(scenario.nodes, failure.node) &&
          !matching_known_failures(scenario, failure_key(failure), {}).empty();
 }
 

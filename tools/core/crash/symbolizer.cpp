@@ -140,7 +140,7 @@ bool is_runtime(const Frame& frame) {
                                              "__interceptor_"};
   if (starts_with_any(frame.module, kModules) || is_system_header(frame.file)) return true;
   if (frame.function == "main" || frame.function == "_start") return true;
-  const bool is_ordeal_header = frame.file.find("/include/ordeal/") != std::string::npos;
+  const bool is_ordeal_header = frame.file.contains("/include/ordeal/");
   return is_ordeal_header || starts_with_any(frame.function, kFunctions);
 }
 
@@ -172,17 +172,16 @@ bool is_assertion_helper(const std::string& function) {
   std::string name = lower_case(function.substr(function.find_last_of(":.#") + 1));
   std::erase(name, '_');
   return name.ends_with("assert") ||
-         std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != name.npos; }) ||
+         std::ranges::any_of(kParts, [&](auto part) { return name.contains(part); }) ||
          std::ranges::any_of(kVerbs, [&](auto verb) {
            return name.starts_with(verb) &&
-                  std::ranges::count(kSuffixes, name.substr(verb.size())) != 0;
+                  std::ranges::contains(kSuffixes, name.substr(verb.size()));
          });
 }
 
 bool is_system_header(std::string_view path) {
-  return path.find("/c++/") != std::string_view::npos ||
-         path.find("/include/boost/") != std::string_view::npos ||
-         path.find("-linux-gnu/bits/") != std::string_view::npos;
+  return path.contains("/c++/") || path.contains("/include/boost/") ||
+         path.contains("-linux-gnu/bits/");
 }
 
 void load_symbols() {

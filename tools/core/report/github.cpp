@@ -20,7 +20,7 @@ std::string in_command(std::string_view text, std::string_view reserved) {
   std::string out;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (c == '%' || c == '\r' || c == '\n' || reserved.find(c) != std::string_view::npos) {
+    if (c == '%' || c == '\r' || c == '\n' || reserved.contains(c)) {
       out += {'%', kDigits[byte >> 4U], kDigits[byte & 15U]};
     } else {
       out += c;

@@ -12,7 +12,7 @@ Headline headline_of(const std::string& title, std::size_t columns) {
   std::size_t word_end = 0, clause_end = 0;
   int depth = 0;
   for (std::size_t i = 1; i < title.size(); ++i) {
-    const auto follows = [&](std::string_view set) { return set.find(title[i - 1]) != set.npos; };
+    const auto follows = [&](std::string_view set) { return set.contains(title[i - 1]); };
     depth += follows("([{") - follows(")]}");
     if (title[i] != ' ') continue;
     if (!fits(title.substr(0, i) + " ...")) break;

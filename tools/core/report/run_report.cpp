@@ -230,7 +230,7 @@ std::string crash_output_text(const RunResult& result) {
     std::vector<std::string> lines = lines_of(report);
     std::erase_if(lines, [](const std::string& line) {  // the simulator's frames
       constexpr std::array kMarks = {"ordeal::sim::", "/include/ordeal/", "make_fcontext"};
-      const auto has = [&](const char* mark) { return line.find(mark) != std::string::npos; };
+      const auto has = [&](const char* mark) { return line.contains(mark); };
       return has("    #") && std::ranges::any_of(kMarks, has);
     });
     return listing("The sanitizer's report:", lines, kSanitizerLinesMax, 1);

@@ -186,7 +186,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   if (later != 0) rest += (rest.empty() ? "and " : ", ") + grouped(later) + " after it";
   if (!rest.empty()) out += hanging(kTimeIndent, rest);
   const auto explain = [&](FaultNeed need, const char* text) {
-    if (std::ranges::count(attributions, need, &FaultAttribution::need) != 0)
+    if (std::ranges::contains(attributions, need, &FaultAttribution::need))
       out += hanging(kTimeIndent, text);
   };
   explain(FaultNeed::alternative, "either: any one of these faults can be removed, but not all");
@@ -205,7 +205,7 @@ std::string roles_text(const Scenario& scenario, const RunResult& result, const 
     const std::string leading = rarest_role(result.cluster.roles);
     const auto is_other = [&](std::size_t i) {
       const std::string& role = result.cluster.roles[i].role;
-      return role != leading && std::ranges::count(kLeadingRoles, role) == 0;
+      return role != leading && !std::ranges::contains(kLeadingRoles, role);
     };
     while (relevant.size() > lines_max && std::ranges::any_of(relevant, is_other))
       relevant.erase(std::ranges::find_if(relevant, is_other));
@@ -222,8 +222,8 @@ std::string roles_text(const Scenario& scenario, const RunResult& result, const 
     const checkers::Operation& culprit = result.history.operation(*check.report->culprit);
     const std::string server(result.history.text(culprit.served_by));
     if (!server.empty() && !culprit.is_pending()) {
-      out += time_cell(at(culprit.completed_ns)) + server +
-             (server.find(',') == server.npos ? "" : ",") + " returned the impossible result\n";
+      out += time_cell(at(culprit.completed_ns)) + server + (!server.contains(',') ? "" : ",") +
+             " returned the impossible result\n";
     }
   }
   return out.empty() ? out : "  What the nodes were doing:\n" + out;

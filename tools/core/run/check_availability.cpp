@@ -264,7 +264,7 @@ bool has_other_explanation(const Scenario& scenario, const RunResult& result) {
   };
   const bool rejects_command =
       !result.clients.recovery.is_silent &&
-      std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0;
+      std::ranges::contains(result.warnings, kFailingCommandCode, &protocols::Warning::code);
   return may_stay_down(scenario, result) || rejects_command ||
          std::ranges::any_of(result.protocol.properties, is_reported) ||
          is_known(scenario.known_failures, {hang_code(scenario, result)});

@@ -52,7 +52,7 @@ bool is_missing_update(const std::string& code) {
       checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
       checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
       checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
-  return std::ranges::count(kCodes, code) != 0;
+  return std::ranges::contains(kCodes, code);
 }
 
 // Returns true if the history is invalid only because of missing updates.

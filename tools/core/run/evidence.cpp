@@ -169,7 +169,7 @@ void require_final_reads(const Scenario& scenario, RunResult& result) {
       ", so the cluster may never have recovered; raise time.recover, or check `progress`";
   if (waited >= kProgressTimeout && !service.probes_began && needs_final_service(scenario))
     return report_stopped_service(scenario, title, result);
-  if (std::ranges::count(result.checks, kNoFinalStateCode, &CheckResult::code) == 0)
+  if (!std::ranges::contains(result.checks, kNoFinalStateCode, &CheckResult::code))
     add_inconclusive_reason(kNoFinalStateCode, title, result);
 }
 
@@ -230,7 +230,7 @@ bool was_any_affected(const std::vector<sim::NodeId>& nodes, const RunResult& re
 void report_spared_nodes(const Scenario& scenario, RunResult& result) {
   std::vector<NodesNeeded> kinds = result.cluster.nodes_needed;
   std::erase_if(kinds, [&](const NodesNeeded& kind) {
-    return std::ranges::count(scenario.groups, kind.kind, &ProtocolGroup::kind) == 0;
+    return !std::ranges::contains(scenario.groups, kind.kind, &ProtocolGroup::kind);
   });
   if (scenario.random_faults.empty()) return;
   if (std::ranges::none_of(kinds, [](auto& kind) { return kind.nodes.size() >= 3; })) return;
@@ -356,8 +356,9 @@ bool depends_on_seed(const CheckResult& check) {
 
 void require_evidence(const Scenario& scenario, RunResult& result) {
   require_both_responses(scenario, result);
-  const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
-                                                               &CheckResult::verdict) != 0;
+  const bool has_failed =
+      result.failure ||
+      std::ranges::contains(result.checks, RunVerdict::violation, &CheckResult::verdict);
   if (!has_failed) report_suspicions(scenario, result);
   if (has_nothing_succeeded(scenario, result)) {
     const bool is_hang =

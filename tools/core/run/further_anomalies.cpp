@@ -47,7 +47,7 @@ AnomalyList list_anomalies(const Scenario& scenario, const Check& check,
                            std::size_t budget) {
   AnomalyList list{{report}, !report.anomalies.empty()};
   const auto is_new = [&](const std::string& code) {
-    return std::ranges::count(list.reports, code, &checkers::Report::code) == 0;
+    return !std::ranges::contains(list.reports, code, &checkers::Report::code);
   };
   for (const checkers::AnomalyReport& anomaly : report.anomalies) {
     if (anomaly.is_forbidden && is_new(anomaly.code))

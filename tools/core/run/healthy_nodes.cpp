@@ -34,7 +34,7 @@ bool leaves_damage(const sim::FaultRecord& fault) {
 
 // Returns true if the fault affects the node or one of its links to the other `machines`.
 bool affects_node(const sim::FaultRecord& fault, sim::NodeId node, std::size_t machines) {
-  if (std::ranges::count(fault.victims.nodes, node) != 0) return true;
+  if (std::ranges::contains(fault.victims.nodes, node)) return true;
   for (std::size_t other = 0; other < machines; ++other) {
     if (id_of(other) != node && is_touched({&fault}, node, id_of(other))) return true;
   }
@@ -85,7 +85,7 @@ std::vector<NodesNeeded> nodes_needed_by(const protocols::ProtocolSpec& spec,
 
 bool are_enough(const std::vector<sim::NodeId>& healthy, const std::vector<NodesNeeded>& needed) {
   return std::ranges::all_of(needed, [&](const NodesNeeded& kind) {
-    const auto is_healthy = [&](sim::NodeId id) { return std::ranges::count(healthy, id) != 0; };
+    const auto is_healthy = [&](sim::NodeId id) { return std::ranges::contains(healthy, id); };
     return static_cast<std::size_t>(std::ranges::count_if(kind.nodes, is_healthy)) >= kind.count;
   });
 }

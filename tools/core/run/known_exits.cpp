@@ -41,7 +41,7 @@ AfterExit KnownExits::admit(sim::NodeId id, const sim::Failure& exit, bool may_r
 bool KnownExits::survives_kill(sim::NodeId id) const {
   const auto is_kill = [id](const sim::FaultRecord& fault) {
     return (fault.kind == "kill" || fault.kind == "crash") &&
-           std::ranges::count(fault.victims.nodes, id) != 0;
+           std::ranges::contains(fault.victims.nodes, id);
   };
   return world_.kernel().machine(id).incarnation > 1 &&
          (!world_.node(id).on_shutdown() || std::ranges::any_of(*faults_, is_kill));

@@ -52,7 +52,7 @@ void NodeStatusTracker::set_state(const sim::Node& node,
 std::vector<std::string> NodeStatusTracker::lines(const std::vector<std::string>& only) const {
   std::vector<std::string> lines;
   for (const auto& [id, node] : nodes_) {
-    if (!only.empty() && std::ranges::count(only, node.name) == 0) continue;
+    if (!only.empty() && !std::ranges::contains(only, node.name)) continue;
     const std::string role = join_components(node.roles, ", ");
     const std::string state = join_components(node.states, "  ");
     if (role.empty() && state.empty()) continue;  // a client node

@@ -48,7 +48,7 @@ bool relies_on_final_reads(const Check& check) {
   if (!check.is<HistoryCheck>() || check.model() == "weak") return false;
   const bool is_eventual =
       check.model() == "eventual" || (check.name == "set-full" && check.model().empty());
-  return is_eventual || std::ranges::count(kCheckers, check.name) != 0;
+  return is_eventual || std::ranges::contains(kCheckers, check.name);
 }
 
 bool ends_with_final_reads(const Scenario& scenario) {

@@ -142,7 +142,7 @@ RunRecord record_without_verdict(const Scenario& scenario, std::uint64_t seed,
 }
 
 bool RunRecord::has(const FailureKey& wanted) const {
-  return std::ranges::count(failures, wanted, &RunFailure::key) != 0;
+  return std::ranges::contains(failures, wanted, &RunFailure::key);
 }
 
 bool RunRecord::has(const FailurePattern& pattern) const {
@@ -194,7 +194,7 @@ void merge_tallies(const CheckTallies& tallies, CheckTallies& total) {
 
 void add_coverage(const RunRecord& record, RunRecord& total) {
   for (const std::string& failpoint : record.failpoints) {
-    if (std::ranges::count(total.failpoints, failpoint) == 0) total.failpoints.push_back(failpoint);
+    if (!std::ranges::contains(total.failpoints, failpoint)) total.failpoints.push_back(failpoint);
   }
   merge_effects(record.fault_effects, total.fault_effects);
   merge_coverage(record.coverage, total.coverage);

@@ -76,7 +76,7 @@ std::vector<RunFailure> RunResult::failures() const {
       failure && failure->kind == sim::FailureKind::script && !is_failure_known;
   for (const CheckResult& check : checks) {
     if (left_script || (check.verdict < RunVerdict::broken && !check.is_known)) continue;
-    if (std::ranges::count(all, check.key(), &RunFailure::key) != 0) continue;
+    if (std::ranges::contains(all, check.key(), &RunFailure::key)) continue;
     all.push_back({check.key(), check.is_known ? RunVerdict::violation : check.verdict, check.title,
                    window_of(*this, check).end.time_since_epoch().count(),
                    check.check.location.line, check.is_known});
@@ -86,18 +86,18 @@ std::vector<RunFailure> RunResult::failures() const {
                    failure->time.time_since_epoch().count(), 0, is_failure_known});
   }
   for (const sim::Failure& exit : known_exits) {
-    if (std::ranges::count(all, failure_key(exit), &RunFailure::key) != 0) continue;
+    if (std::ranges::contains(all, failure_key(exit), &RunFailure::key)) continue;
     all.push_back({failure_key(exit), RunVerdict::broken, failure_title(exit),
                    exit.time.time_since_epoch().count(), 0, true});
   }
   for (const RunFailure& known : replaced_failures) {
-    if (std::ranges::count(all, known.key, &RunFailure::key) == 0) all.push_back(known);
+    if (!std::ranges::contains(all, known.key, &RunFailure::key)) all.push_back(known);
   }
   return all;
 }
 
 bool RunResult::has(const FailureKey& key) const {
-  return std::ranges::count(failures(), key, &RunFailure::key) != 0;
+  return std::ranges::contains(failures(), key, &RunFailure::key);
 }
 
 bool RunResult::has(const FailurePattern& pattern) const {

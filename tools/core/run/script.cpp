@@ -264,8 +264,8 @@ bool Script::has_ended(const Step& step) {
 // Records how far the messages of a pending operation get, in case its step fails.
 void Script::follow_exchange(sim::MessagePhase phase, sim::NodeId from, sim::NodeId to) {
   if (phase == sim::MessagePhase::held) return;
-  const bool is_request = std::ranges::count(clients_, from) != 0;
-  if (!is_request && std::ranges::count(clients_, to) == 0) return;
+  const bool is_request = std::ranges::contains(clients_, from);
+  if (!is_request && !std::ranges::contains(clients_, to)) return;
   const auto last = last_operations_.find(world_.node(is_request ? from : to).name());
   if (last == last_operations_.end() || last->second.outcome) return;
   Exchanges& exchanges = last->second.exchanges;

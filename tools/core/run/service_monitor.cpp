@@ -40,8 +40,8 @@ bool stores_data(const protocols::Operation& operation) {
 }
 
 bool was_operated(const Scenario& scenario, const std::vector<sim::FaultRecord>& faults) {
-  return std::ranges::count(scenario.steps, StepKind::operate, &Step::kind) != 0 ||
-         std::ranges::count(faults, sim::kOperateKind, &sim::FaultRecord::kind) != 0;
+  return std::ranges::contains(scenario.steps, StepKind::operate, &Step::kind) ||
+         std::ranges::contains(faults, sim::kOperateKind, &sim::FaultRecord::kind);
 }
 
 // The client of a C++ protocol chooses among the nodes itself.

@@ -135,7 +135,7 @@ Document Document::nested(Value root, const std::vector<std::string>& skipped) c
   Document inner = *this;
   inner.root_ = std::move(root);
   for (std::size_t set = 0; set < sets_.size(); ++set) {
-    if (std::ranges::count(skipped, split_at(sets_[set].path, '.').front()) == 0)
+    if (!std::ranges::contains(skipped, split_at(sets_[set].path, '.').front()))
       inner.apply_set_option(static_cast<int>(set));
   }
   inner.diagnostics_.clear();

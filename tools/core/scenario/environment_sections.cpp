@@ -39,7 +39,7 @@ void read_clocks(const Input& in) {
                                       "for example [{node: n1, drift: 100ppm}]", true)) {
     Scenario::ClockSetting clock;
     Fields(in.document, item, "a clock", clock_keys(clock)).read(in.context);
-    if (std::ranges::count(clocks, clock.node, &Scenario::ClockSetting::node) != 0) {
+    if (std::ranges::contains(clocks, clock.node, &Scenario::ClockSetting::node)) {
       in.document.error(codes::kDuplicateItem, item.find("node")->location,
                         "the clock of " + clock.node + " is set already");
     }

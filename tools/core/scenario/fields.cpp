@@ -120,7 +120,7 @@ bool Fields::read(ParseContext& context, std::string_view key) const {
 bool Fields::read(ParseContext& context) const {
   bool is_valid = is_map_;
   for (const KeySpec& spec : known_.keys()) {
-    if (!spec.alias_of.empty() || std::ranges::count(read_keys_, spec.name) != 0) continue;
+    if (!spec.alias_of.empty() || std::ranges::contains(read_keys_, spec.name)) continue;
     is_valid = read(context, spec.name) && is_valid;
   }
   return is_valid;

@@ -52,7 +52,7 @@ bool is_scenario_file(const fs::path& file) {
   const bool is_yaml = file.extension() == kEnding || file.extension() == kOtherEnding;
   if (!is_yaml || !fs::is_regular_file(file, ignored)) return false;
   const std::string text = '\n' + read_file_or_empty(file);
-  const auto has = [&](const char* key) { return text.find(key) != text.npos; };
+  const auto has = [&](const char* key) { return text.contains(key); };
   return has("\nsim:") || (has("\n{") && (has("sim: 1") || has("\"sim\":")));  // Or in flow style.
 }
 

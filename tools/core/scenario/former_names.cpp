@@ -271,7 +271,7 @@ void record_stated_settings(Scenario& regression, const Scenario& source) {
 }
 
 void add_property(const std::string& name, Scenario& scenario) {
-  if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
+  if (!std::ranges::contains(scenario.checks, name, &Check::name))
     scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
 }
 

@@ -48,7 +48,7 @@ Strings read_among(const Input& in) {
   Strings names = read_node_names(in.context, in.value, in.subject, true).value_or(Strings{});
   // As in a target, a zone or rack stands for its nodes only.
   const auto is_implied_client = [&](const std::string& name) {
-    return contains(clients, name) && std::ranges::count(items, name, &Value::text) == 0;
+    return contains(clients, name) && !std::ranges::contains(items, name, &Value::text);
   };
   if (std::erase_if(names, is_implied_client) != 0 && names.empty()) {
     in.error(codes::kNoSuchDomain, "these zones or racks contain only clients",

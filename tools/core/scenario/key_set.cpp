@@ -103,8 +103,7 @@ std::vector<std::pair<std::string, std::string>> KeySet::entries() const {
   std::vector<std::pair<std::string, std::string>> printed;
   auto next = print_order_.begin();
   for (const KeySpec& declared : keys_) {
-    const KeySpec* spec =
-        std::ranges::count(print_order_, declared.name) == 0 ? &declared : nullptr;
+    const KeySpec* spec = !std::ranges::contains(print_order_, declared.name) ? &declared : nullptr;
     while (spec == nullptr) spec = find(*next++);
     std::string value = spec->is_printed && spec->codec.print ? spec->codec.print() : "";
     if (!value.empty()) printed.emplace_back(spec->name, std::move(value));

@@ -60,7 +60,7 @@ KeySpec degraded_key(LoadCheck& load) {
 
 Codec goodput_target_codec(GoodputTarget& target) {
   const auto read = [&target](const Input& in) {
-    const bool is_rate = in.value.text.find('/') != std::string::npos;
+    const bool is_rate = in.value.text.contains('/');
     target = {is_rate ? 0 : read_fraction(in.document, in.value).value_or(0),
               is_rate ? read_rate(in.document, in.value).value_or(0) : 0};
   };
@@ -145,7 +145,7 @@ void read_latency_check(ParseContext& context, const Fields& fields, Check& chec
 }  // namespace
 
 bool is_load_code(std::string_view code) {
-  return !code.empty() && std::ranges::count(check_table(), code, &CheckSpec::load_code) != 0;
+  return !code.empty() && std::ranges::contains(check_table(), code, &CheckSpec::load_code);
 }
 
 bool has_load_check(const Scenario& scenario) {

@@ -46,7 +46,7 @@ std::vector<std::string> components_of(const ParseContext& context) {
 
 // Returns the end of the help for an unknown `name`, which lists the components if it is qualified.
 std::string components_help(const ParseContext& context, const std::string& name) {
-  if (name.find('.') == std::string::npos || context.spec == nullptr) return "";
+  if (!name.contains('.') || context.spec == nullptr) return "";
   const std::vector<std::string> components = components_of(context);
   return components.empty() ? "" : "; its components: " + comma_list(components);
 }

@@ -106,7 +106,7 @@ bool parse_single(const OperationTokens& parsed, Operation& operation) {
   }
   operation.function = Function::other;
   operation.name = parsed.function;
-  return std::ranges::count(protocol_specific_functions(), parsed.function) > 0 &&
+  return std::ranges::contains(protocol_specific_functions(), parsed.function) &&
          (parsed.rest.empty() || parse_argument(parsed.rest, "", operation));
 }
 
@@ -215,8 +215,7 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
   if (value.is_list() && !value.items.empty()) return read_transaction(document, value);
   if (!require_scalar(document, value, "an operation")) return std::nullopt;
   const OperationTokens parsed = split(value.text);
-  if (parsed.function == "command" && !parsed.key.empty() &&
-      value.text.find('\n') == std::string::npos) {
+  if (parsed.function == "command" && !parsed.key.empty() && !value.text.contains('\n')) {
     return user_command(value.text.substr(
         value.text.find(parsed.key, value.text.find("command") + parsed.function.size())));
   }

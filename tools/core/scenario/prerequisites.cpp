@@ -111,7 +111,7 @@ void check_scripted_workload(ParseContext& context, const Value& nodes, const Ch
   for (const std::string& kind : spec.clients.workloads) {
     const auto* workload = find_workload(kind);
     if (workload == nullptr ||
-        (std::ranges::count(workload->checkers, check.name) == 0 &&
+        (!std::ranges::contains(workload->checkers, check.name) &&
          default_checker(context.scenario, spec, kind).checker != check.name))
       continue;
     if (are_prerequisites_met(context.scenario, spec, "workload " + kind)) return;

@@ -68,7 +68,7 @@ std::optional<ProtocolGroup> read_protocol_group(ParseContext& context, const Va
   group.name = group.kind = kind->name;
   if (kind->name.empty() && !fields.require("name", kProtocolGroupExample)) return std::nullopt;
   if (!fields.read(context, "name")) return std::nullopt;
-  if (group.name.find('.') != std::string::npos) {
+  if (group.name.contains('.')) {
     context.document.error(codes::kBadName, fields.location_of("name"),
                            "the name of a group cannot contain a dot");
     return std::nullopt;

@@ -11,7 +11,7 @@ namespace {
 bool may_be_client_key(const Scenario& scenario, const std::string& key) {
   const auto uses_key = [&](const Step& step) {
     return step.operation.key == key ||
-           std::ranges::count(step.operation.parts, key, &protocols::MicroOperation::key) != 0;
+           std::ranges::contains(step.operation.parts, key, &protocols::MicroOperation::key);
   };
   if (std::ranges::any_of(scenario.steps, uses_key)) return true;
   const auto keys = scenario.workload.numbers.find("keys");

@@ -28,7 +28,7 @@ Codec seeds_codec(SeedRange& seeds) {
   const auto read = [&seeds](const Input& in) {
     const auto range = read_count_range(in.document, in.value, in.subject);
     if (!range) return;
-    const bool is_number = in.value.text.find('.') == std::string::npos;  // "20" means 1..20
+    const bool is_number = !in.value.text.contains('.');  // "20" means 1..20
     seeds = {is_number ? 1 : range->min, range->max};
     if (!is_number || range->max != 0) return;
     in.error(codes::kOutOfBounds, "the number of seeds is at least 1",
@@ -141,8 +141,8 @@ KeySet time_keys(Scenario& scenario) {
 }
 
 bool is_decision_name(const std::string& name) {
-  return !name.empty() && name.front() != '/' && name.back() != '/' &&
-         name.find("//") == std::string::npos && name.find('/') != std::string::npos;
+  return !name.empty() && name.front() != '/' && name.back() != '/' && !name.contains("//") &&
+         name.contains('/');
 }
 
 KeySpec shrunk_key(Shrunk& shrunk) {

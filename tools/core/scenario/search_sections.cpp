@@ -69,7 +69,7 @@ void check_size(const Input& in, const std::string& group, std::size_t size) {
   const std::string text = resolved_text(in.context.scenario);
   const Strings& nodes = in.context.groups.at(group);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (i < size || text.find('{' + nodes[i] + '.') == std::string::npos) continue;
+    if (i < size || !text.contains('{' + nodes[i] + '.')) continue;
     return in.error(codes::kNoSuchNode,
                     "a placeholder names " + nodes[i] + ", which a group of this size lacks");
   }

@@ -26,7 +26,7 @@ std::vector<SiteLocation> locations_in(const std::string& site) {
     const std::size_t end = std::min(site.find_first_not_of("0123456789", colon + 1), site.size());
     const std::size_t begin = site.find_last_of(" ,", colon) + 1;
     const std::string file = site.substr(begin, colon - begin);
-    if (end > colon + 1 && file.find('.') != file.npos && file.find(':') == file.npos &&
+    if (end > colon + 1 && file.contains('.') && !file.contains(':') &&
         site.rfind('[', colon) == site.npos)
       locations.push_back({file, std::strtoul(&site[colon + 1], nullptr, 10), colon + 1, end});
   }
@@ -175,8 +175,7 @@ int count_named_scopes(std::size_t line, const std::vector<std::string>& lines,
     if (end == header.npos || indentation(header) >= depth) continue;
     depth = indentation(header);
     const std::size_t begin = header.find_last_of(" \t*&:", end) + 1;
-    if (begin < end && words.find(' ' + header.substr(begin, end - begin) + ' ') != words.npos)
-      ++count;
+    if (begin < end && words.contains(' ' + header.substr(begin, end - begin) + ' ')) ++count;
   }
   return count;
 }

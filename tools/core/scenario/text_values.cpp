@@ -11,9 +11,8 @@ namespace {
 
 bool expects_text(const ExpectedResult& result) {
   const std::string text = result.value.value_or("");
-  return std::ranges::any_of(std::array{"\"", "true", "false"}, [&](const char* sign) {
-    return text.find(sign) != std::string::npos;
-  });
+  return std::ranges::any_of(std::array{"\"", "true", "false"},
+                             [&](const char* sign) { return text.contains(sign); });
 }
 
 void report_integer_protocol(ParseContext& context, const Value& value, const std::string& fix) {

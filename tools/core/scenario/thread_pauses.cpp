@@ -18,7 +18,7 @@ void check_pause_site(const Input& in) {
   const bool is_valid = plus != 0 && plus != std::string::npos && site.size() > plus + 3 &&
                         site.size() <= plus + 3 + 12 && site[plus + 3] != '0' &&
                         site.find_first_not_of("0123456789abcdef", plus + 3) == std::string::npos &&
-                        site.find('/') == std::string::npos;
+                        !site.contains('/');
   if (is_valid) return;
   in.error(codes::kWrongShape, "a site is the name of a program or library and an address in it",
            "for example server+0x1a2b, with the address as `objdump -d` shows it");

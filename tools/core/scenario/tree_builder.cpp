@@ -274,7 +274,7 @@ class TreeBuilder final : public YAML::EventHandler {
 };
 
 std::string syntax_help(const std::string& message) {
-  const auto mentions = [&](const char* part) { return message.find(part) != std::string::npos; };
+  const auto mentions = [&](const char* part) { return message.contains(part); };
   if (mentions("end of map flow") || mentions("flow map")) return "a { is not closed by a }";
   if (mentions("end of sequence flow") || mentions("flow sequence"))
     return "a [ is not closed by a ]";

@@ -67,8 +67,7 @@ void read_user_commands(const Input& in) {
   for (const Value& item : list_items(document, in.value, "expected a list that is not empty",
                                       "for example [\"SET k{key} {value}\", \"DEL k{key}\"]")) {
     if (!require_scalar(document, item, "a command")) continue;
-    if (item.text.find('\n') != std::string::npos ||
-        item.text.find_first_not_of(' ') == std::string::npos) {
+    if (item.text.contains('\n') || item.text.find_first_not_of(' ') == std::string::npos) {
       document.error(codes::kWrongShape, item.location, "a command is one line that is not empty",
                      "to fold a long command, begin it with >-");
       continue;

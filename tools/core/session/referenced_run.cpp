@@ -39,8 +39,7 @@ std::vector<std::string> stated_settings_of(const StoredRun& stored, const Scena
   const std::string arguments = joined(stored.arguments, " ");
   std::erase_if(names, [&](const std::string& name) {
     return source && !contains(source->stated_settings, name) &&
-           arguments.find("settings." + name + '=') == std::string::npos &&
-           arguments.find(name + ':') == std::string::npos;
+           !arguments.contains("settings." + name + '=') && !arguments.contains(name + ':');
   });
   return names;
 }
@@ -65,8 +64,7 @@ Result<NamedFile> named_file(const std::string& argument, const std::string& run
   const bool is_there = std::filesystem::exists(argument, ignored);
   const bool is_run =
       std::filesystem::exists(std::filesystem::path(argument) / "run.json", ignored);
-  if (!is_run && (is_there || argument.find('@') == std::string::npos))
-    return NamedFile{argument, {}};
+  if (!is_run && (is_there || !argument.contains('@'))) return NamedFile{argument, {}};
   const RunReference reference = ORDEAL_TRY(find_reference(argument, runs, env.shared));
   report_ambiguous_reference(argument, reference, env);
   if (reference.folder.empty()) return NamedFile{reference.scenario_file, reference.seed};

@@ -61,7 +61,7 @@ void EventsComparison::add(std::uint64_t index, const sim::TraceEvent& event,
   // Do not compare failure messages: they may contain the scenario file's path, which is not part
   // of the digest.
   const bool is_failure = event.kind == sim::EventKind::failure;
-  if (is_failure && stored_line_.find("\"kind\":\"failure\"") != std::string::npos) return;
+  if (is_failure && stored_line_.contains("\"kind\":\"failure\"")) return;
   difference_ = {index, has_stored ? event_text(stored_line_) : "", event_text(line_)};
   if (difference_->stored != difference_->now) return;
   // The times differ by less than the text shows.

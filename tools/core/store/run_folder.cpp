@@ -83,7 +83,7 @@ void preserve_added_files(FolderDraft& draft) {
   std::error_code ignored;  // another process may be replacing the folder
   for (const fs::directory_entry& entry : fs::directory_iterator(draft.destination(), ignored)) {
     const std::string name = entry.path().filename().string();
-    const bool is_generated = name.ends_with(".log") || std::ranges::count(kGenerated, name) != 0;
+    const bool is_generated = name.ends_with(".log") || std::ranges::contains(kGenerated, name);
     if (is_generated || fs::exists(draft.file(name), ignored)) continue;
     fs::copy(entry.path(), draft.file(name), kOptions, ignored);
   }

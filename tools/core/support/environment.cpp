@@ -22,7 +22,7 @@ bool is_utf8_locale(const Environment& env) {
     if (!env.has(name)) continue;
     std::string letters = lower_case(*env.variable(name));
     std::erase(letters, '-');
-    return letters.find("utf8") != std::string::npos;
+    return letters.contains("utf8");
   }
   return false;
 }

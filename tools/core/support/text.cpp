@@ -38,7 +38,7 @@ std::string right_aligned(const std::string& text, std::size_t columns) {
 }
 
 bool is_word_character(char c, std::string_view others) {
-  return is_letter(c) || (c >= '0' && c <= '9') || others.find(c) != std::string_view::npos;
+  return is_letter(c) || (c >= '0' && c <= '9') || others.contains(c);
 }
 
 bool has_only_word_characters(std::string_view text, std::string_view others) {

@@ -60,7 +60,7 @@ std::vector<std::size_t> FailureGroups::add(const RunRecord& record) {
                   record.expected || failure.is_known, failure.is_known, failure.needs, false,
                   focus_for(record, failure.key), failure.without_other_faults,
                   failure.is_known ? sim::Overrides() : record.control_overrides});
-    if (std::ranges::count(indices, index) == 0)
+    if (!std::ranges::contains(indices, index))
       indices.insert(is_leading ? indices.begin() : indices.end(), index);
   }
   for (const std::size_t index : indices) ++groups_[index].seeds;
@@ -86,7 +86,7 @@ void FailureClassifier::classify(RunRecord& record, const Reproducer& reproducer
   });
   const Kinds needs = needs_of(*failure, record, cached, known_needs(known, record.key));
   std::vector<Kinds>& classes = classes_[record.key].needs;
-  if (std::ranges::count(classes, needs) == 0) {
+  if (!std::ranges::contains(classes, needs)) {
     if (!is_decided) return;
     classes.push_back(needs);
   }
@@ -105,7 +105,7 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
   const auto like = [&](const Kinds& kinds) {
     Kinds found = left;
     std::erase_if(found, [&](const std::string& kind) {
-      return std::ranges::count(kinds, fault_family(kind), fault_family) == 0;
+      return !std::ranges::contains(kinds, fault_family(kind), fault_family);
     });
     return found;
   };
@@ -132,8 +132,7 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
         return needs;
     }
   }
-  const bool may_need_none =
-      classes.needs.empty() || std::ranges::count(classes.needs, Kinds()) != 0;
+  const bool may_need_none = classes.needs.empty() || std::ranges::contains(classes.needs, Kinds());
   if (may_need_none && try_removing(left)) return {};
   try_removing(known);
   for (Kinds& needs : classes.needs) {

@@ -120,7 +120,7 @@ bool is_user_command(const protocols::Operation& operation) {
 
 bool mentions_key_of(const std::string& line, const std::string& other) {
   const std::vector<std::string> keys = numbered_words(other);
-  return !keys.empty() && std::ranges::count(numbered_words(line), keys.front()) != 0;
+  return !keys.empty() && std::ranges::contains(numbered_words(line), keys.front());
 }
 
 // The workload's pattern cannot serve as the key of a failure, because a shrunk run has none.

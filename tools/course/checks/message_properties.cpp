@@ -19,7 +19,7 @@ MessageProperties::MessageProperties(const protocols::Cluster& cluster, ExecStat
 
 bool MessageProperties::is_server(const std::string& name) const {
   const sim::Node* node = world_.find(name);
-  return node != nullptr && std::ranges::count(cluster_.nodes, node->id()) != 0;
+  return node != nullptr && std::ranges::contains(cluster_.nodes, node->id());
 }
 
 void MessageProperties::match_request(const ObservedMessage& message) {

@@ -34,7 +34,7 @@ OrphanReaper::~OrphanReaper() {
   for (;;) {
     std::vector<pid_t> killed;
     for (const pid_t child : child_processes()) {
-      const bool is_spared = std::ranges::count(spared_, child) != 0;
+      const bool is_spared = std::ranges::contains(spared_, child);
       if (!is_spared && ::kill(child, SIGKILL) == 0) killed.push_back(child);
     }
     if (killed.empty()) break;

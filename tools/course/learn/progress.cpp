@@ -32,7 +32,7 @@ std::size_t passed_checks(const Exercise& exercise, const fs::path& workspace) {
 fs::path find_workspace(const std::vector<Exercise>& exercises) {
   std::error_code ignored;
   const std::string here = fs::current_path(ignored).filename();
-  return std::ranges::count(exercises, here, &Exercise::name) != 0 ? ".." : "";
+  return std::ranges::contains(exercises, here, &Exercise::name) ? ".." : "";
 }
 
 void record_progress(const fs::path& folder, std::size_t passed) {

@@ -114,7 +114,7 @@ std::vector<std::string> Submission::sets() const {
 std::vector<fs::path> Submission::sources() const {
   std::vector<fs::path> files = submitted_files(folder);
   std::erase_if(files, [&](const fs::path& file) {
-    return std::ranges::count(language->extensions, file.extension().string()) == 0;
+    return !std::ranges::contains(language->extensions, file.extension().string());
   });
   return files;
 }

@@ -20,12 +20,12 @@ constexpr std::array<std::string_view, 8> kArchiveExtensions = {".zip", ".tar", 
                                                                 ".bz2", ".xz",  ".rar", ".7z"};
 
 bool is_archive(const fs::path& file) {
-  return std::ranges::count(kArchiveExtensions, file.extension().string()) != 0;
+  return std::ranges::contains(kArchiveExtensions, file.extension().string());
 }
 
 bool is_node_library(const fs::path& file) {
-  return std::ranges::count(course_languages(), file.filename().string(),
-                            &CourseLanguage::library) != 0;
+  return std::ranges::contains(course_languages(), file.filename().string(),
+                               &CourseLanguage::library);
 }
 
 // Describes a submission whose `files` include none of the `expected` ones at the top.
@@ -34,7 +34,7 @@ std::string describe_missing(const std::vector<fs::path>& files,
   const std::string missing = "there is no " + alternatives_text(expected);
   if (files.empty()) return "the submission is empty: " + missing;
   for (const fs::path& file : files) {
-    if (std::ranges::count(expected, file.filename().string()) == 0) continue;
+    if (!std::ranges::contains(expected, file.filename().string())) continue;
     return file.filename().string() + " is in the subfolder " + file.parent_path().string() +
            "/; move it to the top of the submission";
   }
@@ -80,7 +80,7 @@ std::vector<fs::path> submitted_files(const fs::path& folder) {
   for (fs::recursive_directory_iterator entry(folder, error), end; !error && entry != end;
        entry.increment(error)) {
     const std::string name = entry->path().filename();
-    if (name.starts_with('.') || std::ranges::count(kGeneratedFolders, name) != 0) {
+    if (name.starts_with('.') || std::ranges::contains(kGeneratedFolders, name)) {
       entry.disable_recursion_pending();
     } else if (entry->is_regular_file(ignored)) {
       files.push_back(entry->path().lexically_relative(folder));
