@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # fresh_machine.sh [--working-tree] [--share-cache] [--restricted] [SUITE [COMMAND...]]: checks that each command of the
-# README works by itself on a minimal installation of Debian or Ubuntu.
+# README works by itself on a minimal installation of Debian or Ubuntu that has only GCC and CMake besides.
 #
 # SUITE is a release: bookworm (the default), trixie, noble. Each command gets a new root file system with
 # a clean clone of the last commit (--working-tree: the files as they are) in /root/ordeal. It runs in its
@@ -8,7 +8,7 @@
 # process outlives it. The host's settings for apt, name resolution and proxies are copied.
 # With --share-cache, the machine also gets ccache and uses the cache of this one, if this one has ccache.
 # With --restricted, the commands run as in a default container: as a user with sudo, and without user namespaces.
-# Requires root and debootstrap.
+# Requires root, debootstrap and micromamba.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 
@@ -28,8 +28,8 @@ if ((${#commands[@]} == 0)); then
   readme_command='s/^(\$ )?(\.\/dev (sim|test).*)/\2/p'
   mapfile -t commands < <(sed -nE "$readme_command" "$root/README.md" | head -n 2)
 fi
-if ((EUID != 0)) || ! command -v debootstrap >/dev/null; then
-  echo 'this needs root and debootstrap'
+if ((EUID != 0)) || ! command -v debootstrap >/dev/null || ! command -v micromamba >/dev/null; then
+  echo 'this needs root, debootstrap and micromamba'
   exit 1
 fi
 
@@ -47,6 +47,7 @@ debootstrap --variant=minbase --components="$components" --include="apt${cache:+
   "$suite" "$work/base" ${mirror:+"$mirror"} >"$work/debootstrap.log" 2>&1 || { tail -n 20 "$work/debootstrap.log"; exit 1; }
 cp -r /etc/apt/apt.conf.d/. "$work/base/etc/apt/apt.conf.d/"
 cp -L /etc/resolv.conf /etc/hosts "$work/base/etc/"
+"$root/.github/actions/setup-ordeal/toolchain.sh" install "$work/base"
 
 if [[ $working_tree == yes ]]; then
   mkdir -p "$work/base/root/ordeal"
@@ -102,7 +103,7 @@ for command in "${commands[@]}"; do
   echo "== $command"
   start=$SECONDS
   if unshare --mount --pid --fork --kill-child bash -c 'boot "$@"' boot "$work/machine" \
-    env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb \
+    env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb \
     "${proxies[@]}" "${as_user[@]}" bash -c "cd /root/ordeal && $command" </dev/null; then
     passed=$((passed + 1))
   else

@@ -13,16 +13,28 @@ fail() {
 
 if command -v dpkg-query >/dev/null; then
   "$here/restricted_path" bare
-  "$here/restricted_path" declared g++ clang git
+  "$here/restricted_path" declared gcc git
   for program in bash sed awk; do
     [[ -x bare/$program ]] || fail "$program of a required package is not on the restricted PATH"
   done
-  for program in git c++ ld; do  # a package's own program, an alternative, a dependency's program
+  for program in git cc ld; do  # a package's own program, an alternative, a dependency's program
     [[ ! -e bare/$program ]] || fail "$program is on the restricted PATH without being declared"
     [[ -x declared/$program ]] || fail "$program is not on the restricted PATH of its package"
   done
-  [[ $(readlink declared/c++) == */g++ ]] || fail "c++ is not the alternative with the highest priority"
+  [[ $(readlink declared/cc) == */gcc ]] || fail "cc is not the alternative with the highest priority"
 fi
+
+# The check of the toolchain compares versions as numbers, and rejects a missing program.
+mkdir versions
+for case in '16.2.0 4.4.4 0' '100.1.0 4.10.0 0' '15.3.0 4.4.4 1' '16.1.0 4.3.4 1' 'unknown 4.4.0 1'; do
+  read -r gcc cmake expected <<<"$case"
+  printf '#!/bin/sh\necho "g++ (Debian 17.0-1) %s"\n' "$gcc" | sed 's/(.*) unknown//' >versions/g++
+  printf '#!/bin/sh\necho cmake version %s\n' "$cmake" >versions/cmake
+  chmod +x versions/*
+  code=0
+  PATH=$work/versions:$PATH "$here/../.github/actions/setup-ordeal/toolchain.sh" check 2>/dev/null || code=$?
+  ((code == expected)) || fail "the check of g++ $gcc and cmake $cmake ends with $code"
+done
 
 cat >CTestTestfile.cmake <<END
 add_test(passes true)

@@ -26,6 +26,11 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but CMakeLists.txt has the version $version."
             exit 1
           fi
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          generate-run-shell: false
+      - run: bash .github/actions/setup-ordeal/toolchain.sh install
       - name: Build the package
         env:
           IMAGE: ${{ matrix.image }}

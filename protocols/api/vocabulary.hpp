@@ -65,14 +65,17 @@ struct MessageName {
   std::string_view name;
   std::string_view reply = {};  // Empty for a one-way message.
 };
-// The name of the message type T. It is empty if T is a program or a state machine.
+// Returns the name of the message type T. It is empty if T is a program or a state machine.
 template <class T>
-inline constexpr MessageName kName{};
-template <sim::Described M>
-inline constexpr MessageName kName<M>{sim::type_name<M>()};
-template <sim::Described M>
-requires sim::Described<typename M::Reply>
-inline constexpr MessageName kName<M>{sim::type_name<M>(), sim::type_name<typename M::Reply>()};
+constexpr MessageName message_name() {
+  if constexpr (requires { requires sim::Described<T> && sim::Described<typename T::Reply>; }) {
+    return {sim::type_name<T>(), sim::type_name<typename T::Reply>()};
+  } else if constexpr (sim::Described<T>) {
+    return {sim::type_name<T>()};
+  } else {
+    return {};
+  }
+}
 
 // Returns the names of `messages` and of their replies. A reply that is one of `placed` does not
 // follow its request: it has its own position in `messages`, or else comes last.
@@ -82,11 +85,11 @@ std::vector<std::string> with_replies(std::initializer_list<MessageName> message
 template <sim::Described... M>
 std::vector<std::string> with_replies(sim::Handles<M...>,
                                       std::initializer_list<std::string_view> placed) {
-  return with_replies({kName<M>...}, placed);
+  return with_replies({message_name<M>()...}, placed);
 }
 template <class... M>
 std::vector<std::string> with_replies_last(sim::Handles<M...> handles) {
-  return with_replies(handles, {kName<M>.reply...});
+  return with_replies(handles, {message_name<M>().reply...});
 }
 
 template <class T>
@@ -116,7 +119,7 @@ using HandledBy = boost::mp11::mp_append<sim::Handles<>, decltype(handled_by<T>(
 template <class... T>
 std::vector<std::string> messages_of() {
   return vocabulary_detail::with_replies(vocabulary_detail::HandledBy<T...>{},
-                                         {vocabulary_detail::kName<T>.name...});
+                                         {vocabulary_detail::message_name<T>().name...});
 }
 
 /// Like messages_of(), but all replies follow all requests. The seeds of projects that began with
@@ -129,7 +132,8 @@ std::vector<std::string> handled_messages() {
 /// Returns the names of exactly these message types, without their replies.
 template <sim::Described... M>
 std::vector<std::string> type_names() {
-  const std::initializer_list<std::string_view> names = {vocabulary_detail::kName<M>.name...};
+  const std::initializer_list<std::string_view> names = {
+      vocabulary_detail::message_name<M>().name...};
   return {names.begin(), names.end()};
 }
 

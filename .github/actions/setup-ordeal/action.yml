@@ -31,6 +31,12 @@ runs:
       with:
         path: ~/.cache/setup-ordeal/package
         key: ${{ steps.locate.outputs.cache-key }}
+    # toolchain.sh takes GCC and CMake from conda-forge, unless the runner's are new enough.
+    - if: inputs.library == 'true' || steps.locate.outputs.cache-key != ''
+      uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+        generate-run-shell: false
     - if: steps.locate.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/setup.sh" build

@@ -21,6 +21,11 @@ apt_install() {
   as_root "${apt[@]}" install --no-install-recommends "$@"
 }
 
+install_toolchain() {
+  local script=${BASH_SOURCE[0]%/*}/toolchain.sh
+  bash "$script" check || as_root env PATH="$PATH" bash "$script" install
+}
+
 # Prints this machine's distribution release as the name of its container image, such as debian:12.
 image() {
   # shellcheck source=/dev/null
@@ -61,6 +66,7 @@ locate() {
 
 build() {
   local package
+  install_toolchain
   package=$(CI='' "$work/source/dev" package)  # with CI set, a new compiler's warnings would be errors
   cp "$package" "$work/package/ordeal.deb"
 }
@@ -74,6 +80,7 @@ install() {
     [[ $built_on == "$(image)" ]] || fail "This package was built on $built_on, and its libraries cannot" \
       "be linked on $(image). Run the job with container: $built_on, or build the package on $(image)."
     IFS=', ' read -ra needed <<<"$(dpkg-deb --field "$package" Suggests)"
+    install_toolchain
   fi
   apt_install "$(realpath "$package")" "${needed[@]}"
   sim version
