@@ -30,7 +30,9 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: bash .github/actions/setup-ordeal/toolchain.sh install
+      - run: |
+          apt-get update && apt-get install --yes ca-certificates
+          bash .github/actions/setup-ordeal/toolchain.sh install
       - name: Build the package
         env:
           IMAGE: ${{ matrix.image }}

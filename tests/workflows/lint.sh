@@ -24,4 +24,4 @@ for project in cpp copy python own; do
   (cd "$project" && actionlint)
 done
 if grep -r '@ORDEAL_' cpp copy python; then exit 1; fi
-if command -v shellcheck >/dev/null; then shellcheck "$root/.github/actions/setup-ordeal/setup.sh"; fi
+if command -v shellcheck >/dev/null; then shellcheck "$root/.github/actions/setup-ordeal"/*.sh; fi

@@ -23,7 +23,9 @@ apt_install() {
 
 install_toolchain() {
   local script=${BASH_SOURCE[0]%/*}/toolchain.sh
-  bash "$script" check || as_root env PATH="$PATH" bash "$script" install
+  ! bash "$script" check || return 0
+  apt_install ca-certificates
+  as_root env PATH="$PATH" bash "$script" install
 }
 
 # Prints this machine's distribution release as the name of its container image, such as debian:12.

@@ -55,7 +55,7 @@ install() {
   ln -s "$prefix/gcc/bin/$target-gcov" "$bin/gcov"
   ln -s "$prefix"/cmake/bin/{cmake,ctest,cpack} "$bin"
   mkdir -p "$root$prefix/lib"
-  cp -a "$root$prefix"/gcc/lib/lib{stdc++,gcc_s,atomic,gomp,*san}.so.* "$root$prefix/lib"
+  cp -a --remove-destination "$root$prefix"/gcc/lib/lib{stdc++,gcc_s,atomic,gomp,*san}.so.* "$root$prefix/lib"
   echo "$prefix/lib" >"$root/etc/ld.so.conf.d/00-ordeal-gcc.conf"
   ldconfig -r "$root/"
 }

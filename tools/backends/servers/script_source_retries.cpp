@@ -233,8 +233,11 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   };
   std::set<std::size_t> calls = named_calls_of(step);  // Several commands may have one name.
   if (step.ignores_interrupt && !std::ranges::all_of(calls, is_in_foreground)) {
-    std::erase_if(calls, [&](std::size_t i) {
-      return is_in_foreground(i) && statements_[i].function.empty();
+    std::erase_if(calls, [&, all = calls](std::size_t i) {
+      return is_in_foreground(i) && std::ranges::none_of(all, [&](std::size_t call) {
+               return !is_in_foreground(call) &&
+                      has_word(statements_[call].text, statements_[i].function);
+             });
     });
   }
   std::set<std::string> wrappers;  // The functions that do not name the step themselves.
@@ -242,7 +245,8 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   for (const std::size_t call : calls) wrappers.erase(statements_[call].function);
   const auto is_condition = [&](std::size_t i) {
     return !statements_[i].keyword.empty() || statements_[i].connector == "||" ||
-           (i + 1 < statements_.size() && is_in_foreground(i) &&
+           (i + 1 < statements_.size() &&
+            (is_in_foreground(i) || statements_[i].text.contains("& wait")) &&
             retry_patterns().status.match(statements_[i + 1].text));
   };
   const auto is_tested = [&](std::size_t call) {

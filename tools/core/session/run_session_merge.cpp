@@ -33,7 +33,9 @@ std::vector<std::filesystem::path> own_code_files(const Environment& env) {
     return files;
   }
   for (const auto& [bias, path] : sim::loaded_objects()) {
-    if (!path.starts_with("/lib") && !path.starts_with("/usr/lib")) files.emplace_back(path);
+    const bool is_of_compiler = path.contains("/libstdc++.so") || path.contains("/libgcc_s.so");
+    if (!path.starts_with("/lib") && !path.starts_with("/usr/lib") && !is_of_compiler)
+      files.emplace_back(path);
   }
   return files;
 }

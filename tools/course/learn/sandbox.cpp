@@ -52,6 +52,19 @@ fs::path installed_tool(const fs::path& path) {
   return fs::weakly_canonical(path, error);
 }
 
+// Returns the files whose installations `tool` needs. A C++ compiler may be a script that calls one
+// elsewhere, whose library is PREFIX/lib/gcc/TARGET/VERSION/libgcc.a.
+std::vector<fs::path> parts_of_tool(const fs::path& tool) {
+  std::error_code error;
+  std::vector parts = {installed_tool(tool), fs::weakly_canonical(tool, error)};
+  if (tool.filename() != "c++") return parts;
+  const ShellResult run = run_in_shell(shell_quote(tool.string()) + " -print-libgcc-file-name");
+  const fs::path libgcc = run.output.substr(0, run.output.find('\n'));
+  const fs::path folder = fs::weakly_canonical(libgcc.parent_path() / "../..", error);
+  if (run.succeeded && folder.filename() == "gcc") parts.push_back(folder);
+  return parts;
+}
+
 Line bubblewrap_args(const std::vector<SandboxMount>& mounts) {
   Line line = {"bwrap",         "--die-with-parent", "--unshare-ipc",
                "--unshare-pid", "--unshare-net",     "--unshare-uts"};
@@ -111,7 +124,7 @@ Sandbox::Sandbox(const fs::path& tool, std::vector<fs::path> hidden) : tool_(ins
   for (const fs::path& path : hidden) {
     if (is_system_path(path)) mounts_.push_back({path, false});
   }
-  for (const fs::path& program : {tool_, fs::weakly_canonical(tool_, error)}) {
+  for (const fs::path& program : parts_of_tool(tool)) {
     const fs::path installation = program.parent_path().parent_path();
     const auto is_inside = [&](const fs::path& path) { return is_within(path, installation); };
     const bool is_private = std::ranges::any_of(hidden, is_inside) || is_inside("/home");

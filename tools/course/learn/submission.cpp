@@ -75,7 +75,8 @@ std::span<const CourseLanguage> course_languages() {
                      "node.hpp",
                      {".cpp", ".hpp", ".h"},
                      "c++",
-                     R"(c++ -std=c++23 -O1 -Wall -pthread server.cpp -o "$output")",
+                     R"(c++ -std=c++23 -O1 -Wall -pthread server.cpp -o "$output" )"
+                     "-static-libstdc++ -static-libgcc",  // A sandbox may hide the shared ones.
                      {"./.server"}},
       CourseLanguage{"go",
                      "server.go",
