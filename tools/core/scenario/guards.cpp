@@ -169,8 +169,9 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
-    keys = keys.only({"breaks", "site", "rules", "others", "reached", "runs", "rate", "budget",
-                      "source", "source_keys", "idle_faults", "held", "names", "original"});
+    keys =
+        keys.only({"breaks", "site", "site_source", "rules", "others", "reached", "runs", "rate",
+                   "budget", "source", "source_keys", "idle_faults", "held", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",
