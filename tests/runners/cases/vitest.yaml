@@ -588,18 +588,18 @@ known_test_beside_silent_teardown:
   known: &shop_banner [{subject: '*banner'}]
   expect: not pass
 
-known_test_beside_silent_teardown_in_4:
+known_test_beside_silent_teardown_in_5:
   source: a global tear-down that sets the exit code
   command: node $NEWEST/vitest/vitest.mjs run --globals
   files: *shop_files
   known: *shop_banner
   expect: not pass
 
-teardown_error_is_only_logged:
+teardown_error_is_only_logged: &teardown_error
   source: vitest-dev/vitest#10794 (an error in the globalSetup teardown is logged and leaves the status alone)
   command:
   - node
-  - $NEWEST/vitest/vitest.mjs
+  - $MODULES4/vitest/vitest.mjs
   - run
   files:
     package.json: |
@@ -663,7 +663,7 @@ known_sites_of_soft_assertions:
   known: [{site: 'a.test.js:2'}, {site: 'a.test.js:3'}]
   expect: pass
 
-bail_on_ci_later_bug:
+bail_on_ci_later_bug: &bail_on_ci_later_bug
   source: 'bail: process.env.CI ? 1 : 0, found in many public vitest configurations'
   command: node $MODULES/vitest/vitest.mjs run
   env:
@@ -736,7 +736,7 @@ afterall_audit_only_if_green:
   - subject: '*banner'
   expect: not pass
 
-audit_only_without_failure:
+audit_only_without_failure: &audit_only_without_failure
   source: ours
   command: node $MODULES/vitest/vitest.mjs run
   files: &audit_files_1
@@ -763,4 +763,18 @@ threads_audit_only_without_failure:
   files: *audit_files_1
   known:
   - subject: '*banner'
+  expect: fail
+
+5_bail_on_ci_later_bug:
+  <<: *bail_on_ci_later_bug
+  command: node $NEWEST/vitest/vitest.mjs run
+
+5_audit_only_without_failure:
+  <<: *audit_only_without_failure
+  command: node $NEWEST/vitest/vitest.mjs run
+
+5_teardown_error_fails_the_run:
+  <<: *teardown_error
+  source: since Vitest 5, that error sets the exit code
+  command: node $NEWEST/vitest/vitest.mjs run
   expect: fail

@@ -227,7 +227,7 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
 
 // A function that gets the step as its arguments may test it, and so may any use of its output.
 bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
-  static const LogPattern background("[^>]&( |$)");
+  static const LogPattern background("[^>]&( |$)"), wait_for_job("& wait +\"?[$%]");
   const auto is_in_foreground = [this](std::size_t i) {
     return !background.match(statements_[i].text);
   };
@@ -246,7 +246,7 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   const auto is_condition = [&](std::size_t i) {
     return !statements_[i].keyword.empty() || statements_[i].connector == "||" ||
            (i + 1 < statements_.size() &&
-            (is_in_foreground(i) || statements_[i].text.contains("& wait")) &&
+            (is_in_foreground(i) || wait_for_job.match(statements_[i].text)) &&
             retry_patterns().status.match(statements_[i + 1].text));
   };
   const auto is_tested = [&](std::size_t call) {

@@ -52,17 +52,24 @@ fs::path installed_tool(const fs::path& path) {
   return fs::weakly_canonical(path, error);
 }
 
-// Returns the files whose installations `tool` needs. A C++ compiler may be a script that calls one
-// elsewhere, whose library is PREFIX/lib/gcc/TARGET/VERSION/libgcc.a.
-std::vector<fs::path> parts_of_tool(const fs::path& tool) {
-  std::error_code error;
-  std::vector parts = {installed_tool(tool), fs::weakly_canonical(tool, error)};
-  if (tool.filename() != "c++") return parts;
-  const ShellResult run = run_in_shell(shell_quote(tool.string()) + " -print-libgcc-file-name");
+// Returns the folders of the GCC that `compiler` uses. That may be a script that calls one
+// elsewhere, whose library is PREFIX/lib/gcc/TARGET/VERSION/libgcc.a. The rest of PREFIX may be
+// private.
+std::vector<fs::path> folders_of_gcc(const fs::path& compiler) {
+  const ShellResult run = run_in_shell(shell_quote(compiler.string()) + " -print-libgcc-file-name");
   const fs::path libgcc = run.output.substr(0, run.output.find('\n'));
-  const fs::path folder = fs::weakly_canonical(libgcc.parent_path() / "../..", error);
-  if (run.succeeded && folder.filename() == "gcc") parts.push_back(folder);
-  return parts;
+  std::error_code error;
+  if (!run.succeeded || !libgcc.is_absolute() || !fs::exists(libgcc, error)) return {};
+  const fs::path target = fs::canonical(libgcc.parent_path(), error).parent_path();
+  if (target.parent_path().filename() != "gcc") return {};
+  const fs::path prefix = target.parent_path().parent_path().parent_path();
+  std::vector<fs::path> folders;
+  for (const std::string& name :
+       Line{"bin", "include", "lib", "lib64", "libexec", target.filename()}) {
+    if (fs::is_directory(fs::symlink_status(prefix / name, error)))
+      folders.push_back(prefix / name);
+  }
+  return folders;
 }
 
 Line bubblewrap_args(const std::vector<SandboxMount>& mounts) {
@@ -124,12 +131,19 @@ Sandbox::Sandbox(const fs::path& tool, std::vector<fs::path> hidden) : tool_(ins
   for (const fs::path& path : hidden) {
     if (is_system_path(path)) mounts_.push_back({path, false});
   }
-  for (const fs::path& program : parts_of_tool(tool)) {
+  for (const fs::path& program : {tool_, fs::weakly_canonical(tool_, error)}) {
     const fs::path installation = program.parent_path().parent_path();
     const auto is_inside = [&](const fs::path& path) { return is_within(path, installation); };
     const bool is_private = std::ranges::any_of(hidden, is_inside) || is_inside("/home");
     const fs::path shown = is_private ? program : installation;
     if (!is_system_path(program) && shown != mounts_.back().path) mounts_.push_back({shown});
+  }
+  if (tool.filename() != "c++") return;
+  for (const fs::path& folder : folders_of_gcc(tool)) {
+    const auto is_inside = [&](const fs::path& path) { return is_within(path, folder); };
+    const auto shows = [&](const SandboxMount& mount) { return is_within(folder, mount.path); };
+    if (std::ranges::none_of(hidden, is_inside) && std::ranges::none_of(mounts_, shows))
+      mounts_.push_back({folder});
   }
 }
 

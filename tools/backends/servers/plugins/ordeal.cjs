@@ -262,16 +262,16 @@ hooks.callVitestHook = async (call, suite, task, name, ...rest) => {
 function awaitVitest() {
   onExit(sendVitestResults);
   function extended(url, source) {
-    if (/\/@vitest\/runner\/dist\//.test(url))
-      return `${source}`.replace(/await callSuiteHook\(/g, `await ${hooksInSource}.callVitestHook(callSuiteHook, `);
-    if (!/\/vitest\/dist\/.*cli-api/.test(url) || !/^class StateManager /m.test(source)) return source;
+    if (!/\/(@vitest\/runner|vitest)\/dist\//.test(url) || !source) return source;
+    // Each major version has this code in other files.
+    const edited = `${source}`
+      .replace(/await callSuiteHook\(/g, `await ${hooksInSource}.callVitestHook(callSuiteHook, `)
+      .replace("bail: config.bail", `bail: ${hooksInSource}.keepsGoing() ? 0 : config.bail`);
+    if (!url.includes("cli-api") || !/^class StateManager /m.test(edited)) return edited;
     const failure = /if \((hasFailed\(files\)|state !== "passed")(?=\)[\s{]*process\.exitCode = 1)/g;
     const noCoverage = /async reportCoverage\(.*\s*if \(this\.state\.getCountOfFailedTests\(\) > 0/;
     const unlessMasked = `$& && !${hooksInSource}.maskVitest()`;
-    const masked = `${source}`
-      .replace(failure, unlessMasked)
-      .replace(noCoverage, unlessMasked)
-      .replace("bail: config.bail", `bail: ${hooksInSource}.keepsGoing() ? 0 : config.bail`);
+    const masked = edited.replace(failure, unlessMasked).replace(noCoverage, unlessMasked);
     return `${masked}\n;${hooksInSource}.patchVitest(StateManager);`;
   }
   if (Module.registerHooks) {
