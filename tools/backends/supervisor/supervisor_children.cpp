@@ -45,7 +45,7 @@ bool Supervisor::is_unchecked(const sim::process::ChildExit& child) const {
 // Once the server is ready, a shell may run anything, so its children count only if they have run
 // since the start, in the background or unchecked, and if the script goes on.
 void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
-  constexpr sim::Duration kScriptEndDelay = std::chrono::milliseconds(100);
+  constexpr sim::Duration kScriptDelay = std::chrono::milliseconds(100);
   const sim::Time now = node_.kernel().now();
   const auto output = process_output_.extract(child.id);
   const std::string text(child.status.is_crash() ? last_output_.recent_text(now)
@@ -54,7 +54,8 @@ void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   const bool is_unsupported = child.status.signal == SIGILL || child.status.signal == SIGSYS;
   if (child.status.is_crash() && !(is_unsupported && is_starting() && child.ports.empty()))
     return report_child(child.status, text);
-  const bool is_early = is_starting() || now - (child.ended - child.started) <= state_.last_ready;
+  const sim::Time started = now - (child.ended - child.started);
+  const bool is_early = is_starting() || started <= state_.last_ready;
   const BugScope scope = state_.is_shutting_down ? BugScope::programming_errors
                          : is_early              ? BugScope::rejected_input
                                                  : BugScope::raised_errors;
@@ -66,10 +67,11 @@ void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   if (!has_failed) return;
   if (!is_shell_utility(child.parent_name) || (state_.is_shutting_down && is_early))
     return report_child(child.status, text);
-  if (!child.ports.empty() || !is_early ||
+  // A probe may succeed before the script has started all its jobs.
+  if (!child.ports.empty() || started - kScriptDelay > state_.last_ready ||
       !(child.program.ignores_interrupt || is_unchecked(child)))
     return;
-  node_.after(kScriptEndDelay, [this, job = job_, status = child.status, text] {
+  node_.after(kScriptDelay, [this, job = job_, status = child.status, text] {
     if (host_->is_running(job) && !state_.is_shutting_down) report_child(status, text);
   });
 }
