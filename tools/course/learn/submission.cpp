@@ -75,8 +75,9 @@ std::span<const CourseLanguage> course_languages() {
                      "node.hpp",
                      {".cpp", ".hpp", ".h"},
                      "c++",
-                     R"(c++ -std=c++23 -O1 -Wall -pthread server.cpp -o "$output" )"
-                     "-static-libstdc++ -static-libgcc",  // A sandbox may hide the shared ones.
+                     // A sandbox may hide the shared libraries of the compiler.
+                     "c++ -std=c++23 -O1 -Wall -pthread -static-libstdc++ -static-libgcc "
+                     R"(server.cpp -o "$output")",
                      {"./.server"}},
       CourseLanguage{"go",
                      "server.go",
