@@ -13,7 +13,7 @@ fail() {
 
 if command -v dpkg-query >/dev/null; then
   "$here/restricted_path" bare
-  "$here/restricted_path" declared gcc git
+  "$here/restricted_path" declared gcc clang git
   for program in bash sed awk; do
     [[ -x bare/$program ]] || fail "$program of a required package is not on the restricted PATH"
   done
@@ -24,7 +24,7 @@ if command -v dpkg-query >/dev/null; then
   [[ $(readlink declared/cc) == */gcc ]] || fail "cc is not the alternative with the highest priority"
 fi
 
-# The check of the toolchain compares versions as numbers, and rejects a missing program.
+# The check of the toolchain compares versions as numbers, and rejects a program that prints none.
 mkdir versions
 for case in '16.2.0 4.4.4 0' '100.1.0 4.10.0 0' '15.3.0 4.4.4 1' '16.1.0 4.3.4 1' 'unknown 4.4.0 1'; do
   read -r gcc cmake expected <<<"$case"

@@ -403,9 +403,9 @@ only_on_a_sibling:
       describe.only("identity", () => { it("adds", () => { expect(add(1, 0)).toBe(1); }); });
   expect: not fixed
 
-global_teardown_fails_beside_known:
+global_teardown_fails_beside_known: &failing_teardown
   source: the global tear-down sets the exit code, and throws
-  command: node $NEWEST/vitest/vitest.mjs run --globals
+  command: node $MODULES4/vitest/vitest.mjs run --globals
   files:
     a.test.js: |
       test('old',()=>{expect(1).toBe(2)});
@@ -588,9 +588,9 @@ known_test_beside_silent_teardown:
   known: &shop_banner [{subject: '*banner'}]
   expect: not pass
 
-known_test_beside_silent_teardown_in_5:
+known_test_beside_silent_teardown_in_4: &silent_teardown
   source: a global tear-down that sets the exit code
-  command: node $NEWEST/vitest/vitest.mjs run --globals
+  command: node $MODULES4/vitest/vitest.mjs run --globals
   files: *shop_files
   known: *shop_banner
   expect: not pass
@@ -778,3 +778,11 @@ threads_audit_only_without_failure:
   source: since Vitest 5, that error sets the exit code
   command: node $NEWEST/vitest/vitest.mjs run
   expect: fail
+
+5_known_test_beside_silent_teardown:
+  <<: *silent_teardown
+  command: node $NEWEST/vitest/vitest.mjs run --globals
+
+5_global_teardown_fails_beside_known:
+  <<: *failing_teardown
+  command: node $NEWEST/vitest/vitest.mjs run --globals

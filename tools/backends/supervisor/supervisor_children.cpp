@@ -42,8 +42,8 @@ bool Supervisor::is_unchecked(const sim::process::ChildExit& child) const {
   return options_.is_unchecked ? options_.is_unchecked(child) : child.program.ignores_interrupt;
 }
 
-// Once the server is ready, a shell may run anything, so its children count only if they have run
-// since the start, in the background or unchecked, and if the script goes on.
+// Once the server is ready, a shell may run anything, so its children count only if they have begun
+// by then or just after, run in the background or unchecked, and if the script goes on.
 void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   constexpr sim::Duration kScriptDelay = std::chrono::milliseconds(100);
   const sim::Time now = node_.kernel().now();
