@@ -10,6 +10,7 @@
 #include "tools/analysis/shrink/regression_search.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 

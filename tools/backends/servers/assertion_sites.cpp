@@ -152,7 +152,7 @@ void add_reported_sites(std::span<const RunnerEvent> events, std::vector<Reporte
     Lines sites;
     for (const RunnerEvent& event : events) {
       if (test.site.empty() && event.concerns(test.name, test.suite) &&
-          !contains(sites, event.origin))
+          !std::ranges::contains(sites, event.origin))
         sites.push_back(event.origin);
     }
     for (const std::string& site : sites.empty() ? Lines{test.site} : sites)

@@ -114,7 +114,7 @@ bool is_failure_message(const GoMessage& message, const SourceReader& read_sourc
 Lines failure_sites(const std::vector<GoMessage>& messages, const SourceReader& read_sources) {
   Lines all, failures;
   for (const GoMessage& message : messages) {
-    if (contains(all, message.site())) continue;
+    if (std::ranges::contains(all, message.site())) continue;
     all.push_back(message.site());
     if (read_sources && is_failure_message(message, read_sources)) failures.push_back(all.back());
   }

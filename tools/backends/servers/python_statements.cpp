@@ -219,7 +219,9 @@ class PythonSplitter {
   void add_function(const std::string& signature, Block& block) {
     static const LogPattern library("retry|backoff");
     const std::string name = first_name(signature) == "__init__" ? class_ : first_name(signature);
-    const auto is_function = [](const Block& each) { return contains(each.endings, "}"); };
+    const auto is_function = [](const Block& each) {
+      return std::ranges::contains(each.endings, "}");
+    };
     for (const std::string& decorator : std::exchange(decorators_, {})) {
       const bool retries = !functions_.contains(decorator) && library.match(decorator);
       add((retries ? "until command " : "command ") + decorator + ' ' + name);
@@ -242,7 +244,7 @@ class PythonSplitter {
       blocks_.pop_back();
       if (may_continue && block.is_branch && block.indentation == line.indentation) return block;
       for (const std::string& ending : block.endings) add(ending);
-      if (contains(block.endings, "}")) parameters_ = {"argv"};
+      if (std::ranges::contains(block.endings, "}")) parameters_ = {"argv"};
     }
     return {line.indentation};
   }

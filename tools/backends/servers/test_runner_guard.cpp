@@ -147,7 +147,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   for (const ReportedTest& test : inner) {
     const std::string name = test.suite + '.' + test.name;
     if (test.result != ReportedTest::Result::skipped) steps.insert(name);
-    if (test.result == ReportedTest::Result::failed && !contains(now.steps, name))
+    if (test.result == ReportedTest::Result::failed && !std::ranges::contains(now.steps, name))
       now.steps.push_back(name);
   }
   check_guarded_steps(steps);
