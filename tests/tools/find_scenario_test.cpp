@@ -36,6 +36,13 @@ TEST_CASE_FIXTURE(Folders, "a scenario that came with the program is found by it
   CHECK(find_scenario("", kShared).empty());
 }
 
+TEST_CASE_FIXTURE(Folders, "the scenarios of a folder do not include saved runs") {
+  for (const char* file : {"own/a.yaml", "own/runs/a/1/run.json", "own/runs/a/1/scenario.yaml"})
+    write(file, "");
+  CHECK(ordeal::tools::list_scenario_files("own") ==
+        std::vector<std::filesystem::path>{"own/a.yaml"});
+}
+
 TEST_CASE_FIXTURE(Folders, "a file of that name nearby wins") {
   write("raft/quiet.yaml", "");
   CHECK(find_scenario("raft/quiet", kShared) == "raft/quiet.yaml");

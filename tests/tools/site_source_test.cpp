@@ -53,6 +53,29 @@ TEST_CASE("a site follows a wrapped statement, within the function that its patt
   CHECK(pattern.site == "users/views.py:5");
 }
 
+TEST_CASE("a site follows its function into another file") {
+  const containers_test::TemporaryProject project;
+  const auto followed = [&] {
+    FailurePattern pattern{.cause = "exit 1 in quote", .site = "shop.py:2", .source = {"f(x)"}};
+    follow_source(pattern, project.folder());
+    const std::string site = pattern.site;
+    follow_source(pattern, project.folder());
+    CHECK(pattern.site == site);
+    return site;
+  };
+  project.write("app/tax.py", "import f\ndef quote(x):\n  f(x)\n");
+  CHECK(followed() == "*tax.py:3");
+  project.write("shop.py", "from app.tax import quote\n");
+  CHECK(followed() == "*tax.py:3");
+  project.write("syntax.py", "");
+  CHECK(followed() == "app/tax.py:3");
+  project.write("shop.py", "def quote(x):\n  fixed(x)\n");
+  CHECK(followed() == "shop.py:0");
+  FailurePattern vague{.cause = "exit 1 *", .site = "legacy.py:9", .source = {"f(x)"}};
+  follow_source(vague, project.folder());
+  CHECK(vague.site == "legacy.py:9");
+}
+
 TEST_CASE("a site does not move to similar code") {
   CHECK(site_after_edit("db.c:1", "x = 1;\nx = 10;\n", "x = 10;\n") == "db.c:0");
   const char* code = "if (a)\n  abort();\nif (b)\n  abort();\n";

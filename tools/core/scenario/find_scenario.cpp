@@ -25,6 +25,12 @@ fs::path file_at(const fs::path& path) {
   return fs::is_regular_file(with_ending, ignored) ? with_ending : fs::path();
 }
 
+// A saved run has a copy of its scenario, which still fails after that has been fixed.
+bool is_saved_run(const fs::path& folder) {
+  std::error_code ignored;
+  return fs::exists(folder / "run.json", ignored) && fs::exists(folder / "scenario.yaml", ignored);
+}
+
 }  // namespace
 
 fs::path find_scenario(const std::string& name, const std::vector<std::string>& folders) {
@@ -70,6 +76,8 @@ std::vector<fs::path> list_scenario_files(const fs::path& folder) {
         const bool is_own_yaml = next == 0 && path.extension() == kEnding;
         if (is_own_yaml ? path.filename() != kKnownFailuresFile : is_scenario_file(path))
           files.push_back(path);
+      } else if (is_saved_run(path)) {
+        each.disable_recursion_pending();
       } else if (!each->is_symlink(ignored)) {
         if (!seen.insert(fs::canonical(path, ignored)).second) each.disable_recursion_pending();
       } else if (fs::relative(folder, path, ignored).native().starts_with("..")) {

@@ -27,8 +27,8 @@ bool is_scenario_folder(const std::string& name, const std::vector<std::string>&
 bool is_scenario_file(const std::filesystem::path& file);
 
 /// Returns the scenarios under `folder`, sorted: each .yaml file, and each is_scenario_file().
-/// Behind a link, only the latter count. Visits no directory twice. Empty if the directory does not
-/// exist.
+/// Behind a link, only the latter count. Visits no directory twice, and none with saved runs. Empty
+/// if the directory does not exist.
 std::vector<std::filesystem::path> list_scenario_files(const std::filesystem::path& folder);
 
 /// Returns the name under which find_scenario() finds `file`, which lies under the directory

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <map>
 
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/source_text.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/text.hpp"
@@ -17,7 +18,7 @@ using Paths = std::vector<std::filesystem::path>;
 struct SiteLocation {
   std::string file;
   std::size_t line;
-  std::size_t begin, end;  // The position of the line number in the site.
+  std::size_t begin, end;  // Its position in the site.
 };
 
 std::vector<SiteLocation> locations_in(const std::string& site) {
@@ -28,18 +29,17 @@ std::vector<SiteLocation> locations_in(const std::string& site) {
     const std::string file = site.substr(begin, colon - begin);
     if (end > colon + 1 && file.contains('.') && !file.contains(':') &&
         site.rfind('[', colon) == site.npos)
-      locations.push_back({file, std::strtoul(&site[colon + 1], nullptr, 10), colon + 1, end});
+      locations.push_back({file, std::strtoul(&site[colon + 1], nullptr, 10), begin, end});
   }
   return locations;
 }
 
-// Searches breadth first, in a limited number of folders.
-Paths files_below(const std::filesystem::path& root, const std::string& name) {
+// Returns `root` and a limited number of the folders below it, breadth first.
+Paths folders_below(const std::filesystem::path& root) {
   constexpr std::size_t kFoldersMax = 5'000;
-  Paths folders = {root}, files;
+  Paths folders = {root};
   std::error_code error;
-  for (std::size_t i = 0; i < std::min(folders.size(), kFoldersMax); ++i) {
-    if (is_regular_file(folders[i] / name, error)) files.push_back(folders[i] / name);
+  for (std::size_t i = 0; i < folders.size() && folders.size() < kFoldersMax; ++i) {
     Paths inner;
     for (std::filesystem::directory_iterator next(folders[i], error), end; !error && next != end;
          next.increment(error)) {
@@ -51,18 +51,42 @@ Paths files_below(const std::filesystem::path& root, const std::string& name) {
     std::ranges::sort(inner);
     folders.insert(folders.end(), inner.begin(), inner.end());
   }
+  return folders;
+}
+
+Paths files_below(const std::filesystem::path& root, const std::string& name) {
+  Paths files;
+  std::error_code ignored;
+  for (const std::filesystem::path& folder : folders_below(root)) {
+    if (is_regular_file(folder / name, ignored)) files.push_back(folder / name);
+  }
   return files;
+}
+
+Paths files_of_type(const std::filesystem::path& root, const std::filesystem::path& extension) {
+  Paths files;
+  std::error_code error;
+  for (const std::filesystem::path& folder : folders_below(root)) {
+    for (std::filesystem::directory_iterator next(folder, error), end; !error && next != end;
+         next.increment(error)) {
+      if (next->path().extension() == extension && next->is_regular_file(error))
+        files.push_back(next->path());
+    }
+  }
+  return files;
+}
+
+bool is_script(const std::filesystem::path& file) {
+  return contains({".py", ".js", ".cjs", ".mjs", ".ts", ".rb"}, file.extension().string());
 }
 
 // The site of a script includes its folders, so a namesake in a subfolder is another file.
 Paths files_named(const std::string& name, const std::filesystem::path& folder) {
-  const bool is_script = contains({".py", ".js", ".cjs", ".mjs", ".ts", ".rb"},
-                                  std::filesystem::path(name).extension().string());
   std::error_code ignored;
-  if (is_script && is_regular_file(folder / name, ignored)) return {folder / name};
+  if (is_script(name) && is_regular_file(folder / name, ignored)) return {folder / name};
   Paths files = files_below(folder / ".", name);
   if (files.empty()) files = files_below(".", name);
-  if (files.empty() || !is_script) return files;
+  if (files.empty() || !is_script(name)) return files;
   const std::string first = files.front(), root = first.substr(0, first.size() - name.size());
   std::erase_if(files, [&](const std::filesystem::path& file) {
     return file != first && file.native().starts_with(root);
@@ -180,16 +204,57 @@ int count_named_scopes(std::size_t line, const std::vector<std::string>& lines,
   return count;
 }
 
+struct SourceMatch {
+  std::filesystem::path file;
+  std::size_t line;
+  int scopes;  // See count_named_scopes().
+};
+
 // Returns the lines of `files` that have `source`. Among several, the function decides.
-std::vector<std::size_t> find_source(const std::string& source, const Paths& files,
+std::vector<SourceMatch> find_source(const std::string& source, const Paths& files,
                                      const FailurePattern& pattern) {
-  std::map<int, std::vector<std::size_t>> by_scopes = {{0, {}}};
+  std::map<int, std::vector<SourceMatch>> by_scopes = {{0, {}}};
   for (const std::filesystem::path& file : files) {
     const std::vector<std::string> lines = lines_of_source(file);
-    for (const std::size_t line : lines_with(source, lines))
-      by_scopes[count_named_scopes(line, lines, pattern)].push_back(line);
+    for (const std::size_t line : lines_with(source, lines)) {
+      const int scopes = count_named_scopes(line, lines, pattern);
+      by_scopes[scopes].push_back({file, line, scopes});
+    }
   }
   return by_scopes.rbegin()->second;
+}
+
+bool has_named_scopes(const std::filesystem::path& file, int count, const FailurePattern& pattern) {
+  const std::vector<std::string> lines = lines_of_source(file);
+  for (std::size_t line = 1; line <= lines.size(); ++line) {
+    if (count_named_scopes(line, lines, pattern) >= count) return true;
+  }
+  return false;
+}
+
+// Returns a pattern for the location of `source` in another file than `name`, or an empty string.
+// That file has the same base name, or a function that `pattern` names.
+// If one of `old_files` still has the function, the code was edited there, and the other is a copy.
+std::string moved_location(const std::string& name, const std::string& source,
+                           const Paths& old_files, const FailurePattern& pattern,
+                           const std::filesystem::path& root) {
+  const std::filesystem::path old_file = name;
+  const Paths files = files_of_type(root, old_file.extension());
+  const std::vector<SourceMatch> found = find_source(source, files, pattern);
+  if (found.size() != 1) return "";
+  const SourceMatch& match = found.front();
+  if (match.scopes == 0 && match.file.filename() != old_file.filename()) return "";
+  if (std::ranges::any_of(old_files, [&](const std::filesystem::path& file) {
+        return has_named_scopes(file, match.scopes, pattern);
+      }))
+    return "";
+  const std::string file = match.file.filename(), line = ':' + std::to_string(match.line);
+  if (!is_script(file)) return file + line;
+  // The project of the scenario need not be its folder.
+  const bool is_unique = 1 == std::ranges::count_if(files, [&](const std::filesystem::path& other) {
+                           return other.native().ends_with(file);
+                         });
+  return (is_unique ? '*' + file : match.file.lexically_relative(root).string()) + line;
 }
 
 }  // namespace
@@ -211,17 +276,27 @@ std::string follow_source(FailurePattern& pattern, const std::filesystem::path& 
   std::string warning;
   for (std::size_t i = locations.size(); i-- > 0;) {
     const SiteLocation& location = locations[i];
-    const Paths files = files_named(location.file, folder);
-    if (files.empty()) {
-      warning = "there is no file " + location.file + ", so \"source\" has no effect";
+    const std::string name = location.file.substr(location.file.starts_with('*') ? 1 : 0);
+    const Paths files = files_named(name, folder);
+    const std::vector<SourceMatch> found = find_source(pattern.source[i], files, pattern);
+    std::string text =
+        found.size() == 1 ? location.file + ':' + std::to_string(found.front().line) : "";
+    for (const std::filesystem::path& root : {folder / ".", std::filesystem::path(".")}) {
+      if (!found.empty() || !text.empty()) break;
+      text = moved_location(name, pattern.source[i], files, pattern, root);
+      if (!text.empty() && warning.empty())
+        warning = "this code has moved from " + name + " to " + text;
+    }
+    if (text.empty() && files.empty()) {
+      warning = "there is no file " + name + ", so \"source\" has no effect";
       continue;
     }
-    const std::vector<std::size_t> found = find_source(pattern.source[i], files, pattern);
-    pattern.site.replace(location.begin, location.end - location.begin,
-                         std::to_string(found.size() == 1 ? found.front() : 0));
-    if (found.size() == 1) continue;
-    warning = location.file + (found.empty() ? " no longer has" : " has several copies of") +
-              " this source code, so the pattern matches nothing";
+    if (text.empty()) {
+      text = location.file + ":0";
+      warning = name + (found.empty() ? " no longer has" : " has several copies of") +
+                " this source code, so the pattern matches nothing";
+    }
+    pattern.site.replace(location.begin, location.end - location.begin, text);
   }
   return warning;
 }

@@ -17,11 +17,12 @@ namespace ordeal::tools {
 std::vector<std::string> source_of_site(const std::string& site,
                                         const std::filesystem::path& folder);
 
-/// Sets the line numbers in `pattern.site` to those of `pattern.source`. Spaces, comments and
-/// punctuation are ignored. If a file no longer has the code, or has it several times even within
-/// the function that `pattern` names, the number becomes 0, which matches no failure. Returns a
-/// warning for that case and for a missing file, and otherwise an empty string.
-/// REQUIRES: `pattern.source` has count_locations() texts.
+/// Sets the locations in `pattern.site` to those of `pattern.source`, which may be in another file
+/// if its own file or function is gone. Spaces, comments and punctuation are ignored. If a file no
+/// longer has the code, or has it several times even within the function that `pattern` names, the
+/// number becomes 0, which matches no failure. Returns a warning for that case and for a missing or
+/// another file, and otherwise an empty string. REQUIRES: `pattern.source` has count_locations()
+/// texts.
 std::string follow_source(FailurePattern& pattern, const std::filesystem::path& folder);
 
 /// Returns true if two values of FailurePattern::source differ at most in their formatting.

@@ -283,6 +283,7 @@ void RunSession::report_empty(const std::string& folder) {
 void RunSession::report_unchecked(const std::string& path, const std::string& text) {
   warn(text);
   has_unchecked_input_ = true;
+  ++inconclusive_;
   end_with(ExitCode::inconclusive);
   cases_.push_back(unchecked_case(path, text, sim_command("run " + shell_quote(path))));
 }
