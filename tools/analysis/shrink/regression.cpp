@@ -119,11 +119,18 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
 
 // An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
 // with its faults and its end postponed by that time, or nullopt if the service began early or
-// not within a minute. If no operation succeeded, the start-up has taken the whole run.
+// not within a minute. It begins with the first successful update, because a server may serve reads
+// earlier. If none succeeded, the start-up has taken the whole run.
 std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
   if (!scenario.traits().runs_processes) return std::nullopt;
   const auto& operations = result.history.operations();
-  const auto served = std::ranges::find_if(operations, &checkers::Operation::is_ok);
+  const auto is_update = [](const checkers::Operation& each) {
+    return each.function != checkers::Function::read;
+  };
+  const bool has_updates = std::ranges::any_of(operations, is_update);
+  const auto served = std::ranges::find_if(operations, [&](const checkers::Operation& each) {
+    return each.is_ok() && is_update(each) == has_updates;
+  });
   if (scenario.clients.count == 0 || scenario.workload.is_script_only()) return std::nullopt;
   const sim::Duration delay =
       (served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated) -
@@ -147,6 +154,17 @@ bool may_be_blocked(const Scenario& scenario, const RunResult& result) {
   return result.clients.operations_ok < std::max<std::uint64_t>(result.clients.operations, 1) &&
          scenario.recovery_time == sim::Duration::zero() &&
          std::ranges::none_of(result.checks, has_evidence);
+}
+
+// Returns true if `time.recover` has ended while a program may still have been restarting.
+bool may_be_recovering(const Scenario& scenario, const RunResult& result) {
+  const auto is_late = [](const CheckResult& check) {
+    return check.code == kNoFinalStateCode || check.code == kUnreadyProgramCode;
+  };
+  return scenario.traits().runs_processes && !has_performance_limit(scenario) &&
+         scenario.recovery_time > sim::Duration::zero() &&
+         scenario.recovery_time_max < kRecoveryTimeMax &&
+         result.verdict == RunVerdict::inconclusive && std::ranges::any_of(result.checks, is_late);
 }
 
 // Tries one member of a family, in up to five runs. If one fails, `scenario` becomes that run.
@@ -181,9 +199,11 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
     if (const auto later = after_slow_start(scenario, result))
       try_instead(*later, missing_evidence(scenario, result).empty());
   }
-  if (!fails_regression(regression, result) && may_be_blocked(scenario, result)) {
-    Scenario healed = scenario;  // A fix may block the operations for as long as the faults last.
-    healed.recovery_time = std::chrono::seconds(2);
+  // A fix may block the operations for as long as the faults last, or slow down a restart.
+  if (!fails_regression(regression, result) &&
+      (may_be_blocked(scenario, result) || may_be_recovering(scenario, result))) {
+    Scenario healed = scenario;
+    healed.recovery_time = std::max<sim::Duration>(healed.recovery_time, std::chrono::seconds(2));
     healed.recovery_time_max = kRecoveryTimeMax;
     try_instead(healed, false);
   }
