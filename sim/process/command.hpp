@@ -124,8 +124,8 @@ struct Command {
   /// Likewise, for each attempt to open a TCP connection, and each connection to a Unix socket.
   /// `peer` may be the process's own node.
   std::function<void(NodeId peer)> on_connect = {};
-  /// Likewise, when the first thread of a process has blocked until this one child ended.
-  std::function<void(int child)> on_wait = {};
+  /// Likewise, when the first thread of a process waits for this one child, or only polls it.
+  std::function<void(int child, bool is_poll)> on_wait = {};
   std::vector<MaskedResult> masked_results = {};
   /// Called when `masked_results[index]` is about to be passed on, unless it stands for success. It
   /// becomes that value if this returns true. `receiver` is the function that gets it, and `caller`

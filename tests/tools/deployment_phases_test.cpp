@@ -181,6 +181,20 @@ TEST_CASE("both kinds of comparison reach the same verdicts") {
   }
 }
 
+TEST_CASE("a state that never changes is no evidence") {
+  for (const bool changes : {false, true}) {
+    FakeDeployment fake;
+    fake.evidence = {};
+    compare_replicas(fake.db());
+    fake.respond = [&](auto&, auto&) {
+      return Response{changes && fake.commands.size() > 1 ? "x=2\n" : "x=1\n"};
+    };
+    REQUIRE(fake.begin());
+    fake.end();
+    CHECK(fake.result("replicas-agree") == (changes ? "held" : "unchecked"));
+  }
+}
+
 TEST_CASE("a state command that fails on every replica fails the run") {
   FakeDeployment fake;
   compare_replicas(fake.db());

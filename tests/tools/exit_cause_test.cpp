@@ -34,6 +34,33 @@ TEST_CASE("failed assertions and last messages distinguish exits") {
             .cause == "exit 2 in main.must from main.load (torn record)");
 }
 
+TEST_CASE("a word that the program does not contain is a value") {
+  const auto pattern = [](const char* line) {
+    return exit_message_pattern(line, [](const std::string& last) {
+      return without_values(last,
+                            "die(f'{user} has no quota record')\nprint('cannot save:', error)");
+    });
+  };
+  CHECK(pattern("alice has no quota record") == "has no quota record");
+  CHECK(pattern("bob has no quota record") == "has no quota record");
+  CHECK(pattern("cannot save: No space left on device") == "cannot save No space left on");
+  CHECK(pattern("cannot save: ENOSPC") == "cannot save ENOSPC");
+  // These come from a library.
+  CHECK(pattern("cannot save: database is locked") == "cannot save database is locked");
+  CHECK(pattern("cannot save: Forbidden") == "cannot save Forbidden");
+  CHECK(pattern("torn record") == "torn record");
+}
+
+TEST_CASE("the site of an exit without symbols includes its callers") {
+  std::vector<sim::process::Frame> stack = {{"exit", "libc.so.6+0x9", ""}};
+  for (const char* site : {"db+0x1", "db+0x2", "db+0x3", "db+0x4", "db+0x5"})
+    stack.push_back({"", site, ""});
+  CHECK(exit_cause({1}, "", stack).site == "db+0x1 from db+0x2 from db+0x3 from db+0x4");
+  CHECK(exit_cause({1}, "torn record", stack, true).site == "db+0x1 from db+0x2");
+  CHECK(exit_cause({0, SIGABRT}, "accepted", stack, true).site == exit_cause({1}, "", stack).site);
+  CHECK(exit_cause({0, SIGSEGV}, "", stack).site == "db+0x1");
+}
+
 TEST_CASE("the key of a crash skips the templates of libraries") {
   const auto cause = [](const std::vector<std::string>& functions) {
     std::vector<sim::process::Frame> stack;

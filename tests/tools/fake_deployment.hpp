@@ -68,6 +68,7 @@ class FakeDeployment final : public DeploymentControl {
 
   const Deployment& deployment() const override { return config; }
   const ExpectedFailures& failures() const override { return expected; }
+  const RequiredEvidence& required_evidence() const override { return evidence; }
   std::optional<GuardedTest>& guarded_test() override { return failed_guarded_test; }
   const Supervision& supervision() const override { return supervision_; }
   void recheck_readiness(bool) override { ++recheck_count; }
@@ -106,6 +107,7 @@ class FakeDeployment final : public DeploymentControl {
 
   Deployment config;
   ExpectedFailures expected;
+  RequiredEvidence evidence{.needs_operations = false};  ///< No workload changes the state.
   std::optional<GuardedTest> failed_guarded_test;
   std::vector<std::string> hanging;  ///< The nodes that do not become ready while they are listed.
   std::function<Response(const std::string& node, const std::string& program)> respond =

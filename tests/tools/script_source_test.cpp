@@ -168,6 +168,43 @@ TEST_CASE("the order of its files and their line endings do not change the check
             .silent_check(1, "FAIL: a\n") == "if total != 9");
 }
 
+TEST_CASE("only a wait for the job itself tests its status") {
+  const auto is_unchecked = [](const std::string& rest) {
+    return shell_source("python3 job.py & " + rest)
+        .leaves_unchecked({"python3", {"python3", "job.py"}, {}, true});
+  };
+  CHECK_FALSE(is_unchecked("wait $! && echo ok"));
+  CHECK_FALSE(is_unchecked("a=${!}; sleep 1 & b=$!; wait $b $a || echo skipped"));
+  CHECK_FALSE(
+      is_unchecked("all+=($!); for each in ${all[@]}; do wait $each || echo skipped; done"));
+  CHECK(is_unchecked("pid=$!; ./server & pid=$!; wait $pid || exit 1"));
+  CHECK(is_unchecked("stop() { wait $server || true; }; ./server & server=$!; wait $server"));
+  CHECK(is_unchecked("./server & wait \"${!}\"; exit $?"));
+}
+
+TEST_CASE("a script stops at a step unless a pipeline or an argument loses its status") {
+  const sim::process::ExecutedProgram step{"python3", {"python3", "job.py"}};
+  CHECK(shell_source("set -e; python3 job.py; echo done").stops_at(step));
+  CHECK_FALSE(shell_source("python3 job.py; echo done").stops_at(step));
+  CHECK_FALSE(shell_source("set -e; python3 job.py | tee log").stops_at(step));
+  CHECK_FALSE(shell_source("set -e; export V=$(python3 job.py)").stops_at(step));
+  CHECK_FALSE(shell_source("(python3 job.py; echo a) || true; echo b").leaves_unchecked(step));
+  CHECK_FALSE(shell_source("{ python3 job.py; echo a; } || true; echo b").leaves_unchecked(step));
+  CHECK(shell_source("{ python3 job.py; echo a; }; false || true").leaves_unchecked(step));
+}
+
+TEST_CASE("a count of successes may fall short without a FAIL line") {
+  const auto check_in = [](const std::string& text) {
+    return shell_source("if [ $a = 1 ]; then ((++passed)); else echo 'FAIL: banner'; fi\n" + text +
+                        "\n((passed == 2))")
+        .silent_check(1, "FAIL: banner\n")
+        .value_or("");
+  };
+  CHECK(check_in("[ $b = 2 ] && ((++passed))") == "[ $b = 2 ]");
+  CHECK(check_in("if [ $b = 2 ]; then passed=$((passed + 1)); fi") == "[ $b = 2 ]");
+  CHECK(check_in("[ $b = 2 ] && ((++passed)) || echo 'FAIL: total'").empty());
+}
+
 TEST_CASE("the last message of an exit is not a FAIL line") {
   CHECK(is_check_cause("FAIL money lost"));
   CHECK_FALSE(is_check_cause("exit 1 (upload FAILED twice)"));

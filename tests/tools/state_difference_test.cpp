@@ -43,8 +43,27 @@ TEST_CASE("the keys of a map are not a part of the kind of difference") {
   CHECK(kind(R"(ok {"al":"a3","bo":"7d"})", R"(ok {"al":"b3","bo":"7d"})") ==
         "different text in al");
   CHECK(kind(R"(ok {"al":"a3","bo":"7d","cy":"e"})", R"(ok {"al":"a3"})") == "missing on the twin");
-  CHECK(kind(R"(ok {"n":"x","m":{"al":1,"bo":2}})", R"(ok {"n":"y","m":{"al":1,"bo":3}})") ==
-        "different number in m,different text in n");
+}
+
+TEST_CASE("each object of a response is a map or a record by its own history") {
+  const auto kind_after = [](const std::vector<std::string>& responses, const char* twin) {
+    FieldHistory history;
+    for (const std::string& response : responses) history.add(response);
+    return joined(difference_kinds(responses.back(), twin, history), ",");
+  };
+  CHECK(
+      kind_after(
+          {"ok {m:{},t:{a:1,b:1}}", "ok {m:{al:1},t:{a:1,b:1}}", "ok {m:{al:1,bo:1},t:{a:1,b:1}}"},
+          "ok {m:{al:1,bo:2},t:{a:1,b:2}}") == "different number in m,different number in t.b");
+  CHECK(kind_after({"ok {free:{},used:{}}", "ok {free:{al:1},used:{al:1}}",
+                    "ok {free:{al:1,bo:1},used:{al:1,bo:1}}"},
+                   "ok {free:{al:1,bo:1},used:{al:1,bo:2}}") == "different number in used");
+  CHECK(kind_after({"ok {al:{n:1}}", "ok {bo:{n:1}}", "ok {cy:{n:1}}"}, "ok {cy:{n:2}}") ==
+        "different number in n");
+  CHECK(kind_after({"ok {al:null,x:null}", "ok {bo:{n:1},x:null}", "ok {cy:{n:1},x:null}"},
+                   "ok {cy:{n:2},x:null}") == "different number in n");
+  CHECK(kind_after({"ok {sum:1,tax:1,gift:1}", "ok {sum:1,tax:1,gift:1,off:1}", "ok {sum:1,tax:1}"},
+                   "ok {sum:1,tax:2}") == "different number in tax");
 }
 
 }  // namespace ordeal::tools

@@ -150,9 +150,8 @@ Result wait_for_child(Call& call, bool is_nonblocking) {
 
 void report_wait(Call& call, int id_type, pid_t child, Flags options) {
   const auto& on_wait = call.process.job->command.on_wait;
-  if (on_wait && id_type == P_PID && child > 0 && (options & WNOHANG) == 0 &&
-      call.thread.id == call.process.id)
-    on_wait(child);
+  if (on_wait && id_type == P_PID && call.thread.id == call.process.id)
+    on_wait(child, (options & WNOHANG) != 0);
 }
 
 Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
@@ -166,7 +165,7 @@ Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
                         : call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
   const auto masked = call.kernel.tasks.masked_exits.find(static_cast<pid_t>(id));
   if (masked != call.kernel.tasks.masked_exits.end()) status.put(W_EXITCODE(masked->second, 0));
-  report_wait(call, id_type, static_cast<pid_t>(id), options);
+  report_wait(call, id_type, target, options);
   if (id > 0) usage.put(collect_usage(call, static_cast<pid_t>(id), options));
   if (id != 0 && !(id == -ECHILD && has_restored_child(call.kernel, call.process, selection)))
     return id;
@@ -191,7 +190,7 @@ Result sys_waitid(Call& call, int id_type, pid_t id, Pointer<siginfo_t> out, Fla
   if (error != 0 && !(error == -ECHILD && has_restored_child(call.kernel, call.process, selection)))
     return error;
   auto found = call.tracee.get<siginfo_t>(kScratchAddress);
-  report_wait(call, id_type, found.si_pid, options);
+  report_wait(call, id_type, id, options);
   usage.put(found.si_pid != 0 ? collect_usage(call, found.si_pid, options) : rusage{});
   if (call.kernel.tasks.masked_exits.contains(found.si_pid))
     found.si_status = call.kernel.tasks.masked_exits.at(found.si_pid);

@@ -26,30 +26,73 @@ std::vector<sim::NodeId> victims_among(const std::vector<sim::NodeId>& servers,
   return victims;
 }
 
+struct ServerUse {
+  std::vector<sim::NodeId> servers;
+  std::set<sim::NodeId> reached;
+};
+
+ServerUse server_use(sim::World& world, const Deployment& deployment,
+                     const ContactGraph& contacts) {
+  ServerUse use;
+  for (sim::NodeId id{0}; id.value < world.node_count(); ++id.value) {
+    const sim::process::Host* host = sim::process::Host::of(world.node(id));
+    if (id.value >= deployment.server_count() || world.node(id).name() == kTestRunner) {
+      use.reached.merge(contacts.reachable_from(id));
+    } else if (host != nullptr && (!host->listened_ports().empty() ||
+                                   host->has_bound_udp_socket() || contacts.has_sent(id))) {
+      use.servers.push_back(id);
+    }
+  }
+  return use;
+}
+
+// Returns true if a placeholder of `client` names `group` or one of its nodes.
+bool is_named_by(const ClientProgram& client, const NodeGroup& group) {
+  const std::string text = joined(client.command, " ") + joined(client.urls, " ") +
+                           joined(client.environment, " ", &Variables::value_type::second);
+  const auto is_named = [&](const std::string& name) { return text.contains('{' + name + '.'); };
+  return is_named(group.name) || std::ranges::any_of(group.nodes, is_named);
+}
+
 }  // namespace
+
+std::vector<std::string> unused_groups(sim::World& world, const Deployment& deployment,
+                                       const ContactGraph& contacts) {
+  const auto [servers, reached] = server_use(world, deployment, contacts);
+  std::vector<std::string> names;
+  for (const NodeGroup& group : deployment.groups) {
+    const auto is_member = [&](sim::NodeId id) {
+      return std::ranges::contains(group.nodes, world.node(id).name());
+    };
+    if (!group.runs_once && std::ranges::any_of(servers, is_member) &&
+        std::ranges::none_of(reached, is_member))
+      names.push_back(group.name);
+  }
+  return names;
+}
 
 std::optional<std::string> missing_client_contact(sim::World& world, const Deployment& deployment,
                                                   const ContactGraph& contacts,
                                                   const sim::FaultDriver* faults) {
-  std::set<sim::NodeId> reached;
-  std::vector<sim::NodeId> servers, twins, originals, victims;
-  for (sim::NodeId id{0}; id.value < world.node_count(); ++id.value) {
-    const sim::process::Host* host = sim::process::Host::of(world.node(id));
-    if (id.value >= deployment.server_count() || world.node(id).name() == kTestRunner) {
-      reached.merge(contacts.reachable_from(id));
-    } else if (host != nullptr && (!host->listened_ports().empty() ||
-                                   host->has_bound_udp_socket() || contacts.has_sent(id))) {
-      servers.push_back(id);
-      const std::string& group = deployment.group_of(id.value).name;
-      if (deployment.twin)
-        (contains(deployment.twin->groups, group) ? twins : originals).push_back(id);
-    }
+  const auto [servers, reached] = server_use(world, deployment, contacts);
+  std::vector<sim::NodeId> twins, originals, victims, named;
+  const bool needs_named = faults != nullptr && faults->records().empty();
+  const std::vector<std::string> unused = unused_groups(world, deployment, contacts);
+  for (const sim::NodeId id : servers) {
+    const NodeGroup& group = deployment.group_of(id.value);
+    if (deployment.twin)
+      (std::ranges::contains(deployment.twin->groups, group.name) ? twins : originals)
+          .push_back(id);
+    if (needs_named && std::ranges::contains(unused, group.name) &&
+        is_named_by(deployment.client, group))
+      named.push_back(id);
   }
   if (faults != nullptr) victims = victims_among(servers, deployment, *faults);
   for (const auto& [nodes, name] : {std::pair(&servers, "any server"),
                                     {&twins, "the twin"},
                                     {&originals, "the original"},
-                                    {&victims, "a server that had a fault"}}) {
+                                    {&victims, "a server that had a fault"},
+                                    {&named, "a group that their placeholders name"}}) {
     if (nodes->empty() ||
         std::ranges::any_of(*nodes, [&](auto id) { return reached.contains(id); }))
       continue;

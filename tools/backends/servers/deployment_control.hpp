@@ -49,6 +49,7 @@ class DeploymentControl {
   /// Has the group of the test runner; see with_test_runner().
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
+  virtual const RequiredEvidence& required_evidence() const = 0;
   /// Returns the value that becomes ClusterResult::guarded_test.
   virtual std::optional<GuardedTest>& guarded_test() = 0;
 

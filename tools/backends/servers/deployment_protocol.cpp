@@ -32,8 +32,8 @@ class DeploymentProperties final : public PropertyRecorder {
     if (state_->deployment().twin) twin_.emplace(world_, *state_, *this);
     // The commands of a template may run on the servers themselves.
     if (const Deployment& deployment = state_->deployment();
-        !deployment.client.command.empty() &&
-        (!deployment.tests || deployment.tests->template_folder.empty()))
+        deployment.tests ? deployment.tests->template_folder.empty()
+                         : !deployment.client.command.empty())
       contacts_.emplace(world_, deployment);
     world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
       faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
@@ -63,6 +63,8 @@ class DeploymentProperties final : public PropertyRecorder {
     if (world_.failure() && !state_->has_started()) return;
     if (twin_) twin_->finish();
     if (contacts_ && state_->clients.has_succeeded) require_contact();
+    if (contacts_ && !missing_contact_ && faults_ != nullptr && faults_->records().empty())
+      unused_groups_ = unused_groups(world_, state_->deployment(), *contacts_);
     if (state_->clients.has_succeeded || world_.find("c1") == nullptr) return;
     if (state_->clients.has_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -110,12 +112,20 @@ class DeploymentProperties final : public PropertyRecorder {
     if (twin_) twin_->add_warnings(warnings);
     warn_of_unused_setup(warnings);
     if (missing_contact_) warnings.push_back({kTestCaveatCode, *missing_contact_});
+    if (!unused_groups_.empty() && !world_.failure() &&
+        std::ranges::none_of(all(), &protocols::Property::is_violated)) {
+      warnings.push_back({kUnusedSetupCode, "no test or client exchanged data with " +
+                                                joined(unused_groups_, ", ") +
+                                                ", not even through another server"});
+    }
     return warnings;
   }
 
   void require_contact() {
+    const bool needs_notice =
+        state_->required_evidence().faults == RequiredEvidence::Faults::noticed;
     missing_contact_ = missing_client_contact(world_, state_->deployment(), *contacts_,
-                                              state_->needs_noticed_fault() ? faults_ : nullptr);
+                                              needs_notice ? faults_ : nullptr);
     if (missing_contact_)
       declare("a client that reaches the servers", protocols::PropertyKind::always,
               protocols::RequiredIn::every_run);
@@ -161,8 +171,9 @@ class DeploymentProperties final : public PropertyRecorder {
   std::vector<protocols::Diagnostic> diagnostics_;
   Assertions assertions_;
   std::optional<TwinCheck> twin_;
-  std::optional<ContactGraph> contacts_;  // Set if there are clients and no test template.
+  std::optional<ContactGraph> contacts_;  // Set if there are clients or tests, but no template.
   std::optional<std::string> missing_contact_;
+  std::vector<std::string> unused_groups_;  // Only in a run without faults.
   PhaseSequence phases_;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};

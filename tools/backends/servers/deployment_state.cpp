@@ -135,7 +135,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
     failures_.guarded = scenario.guards->breaks;
     failures_.guarded_test = scenario.guards->test;
   }
-  needs_noticed_fault_ = scenario.evidence.faults == RequiredEvidence::Faults::noticed;
+  required_evidence_ = scenario.evidence;
   is_open_loop_ = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};
 }

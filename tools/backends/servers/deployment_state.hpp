@@ -58,14 +58,13 @@ class DeploymentState final : public DeploymentControl {
   /// tools/core/cli/child_modes.hpp, up to ISOLATION. The twin's client is that of twin_program().
   const Deployment& deployment() const override { return deployment_; }
   const ExpectedFailures& failures() const override { return failures_; }
+  const RequiredEvidence& required_evidence() const override { return required_evidence_; }
   std::optional<GuardedTest>& guarded_test() override { return guarded_test_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
   const PhaseSequence& phases() const { return *phases_; }
   bool is_open_loop() const { return is_open_loop_; }
-  /// See RequiredEvidence::faults.
-  bool needs_noticed_fault() const { return needs_noticed_fault_; }
   /// Returns the branch point if the scenario states one.
   std::optional<sim::Time> branch_point() const { return branch_point_; }
 
@@ -175,7 +174,7 @@ class DeploymentState final : public DeploymentControl {
   bool is_launch_deferred_;
   bool is_launch_due_ = false;
   bool is_open_loop_ = false;
-  bool needs_noticed_fault_ = true;
+  RequiredEvidence required_evidence_;
   std::optional<sim::Time> branch_point_, setup_record_at_, setup_end_;
   std::uint64_t role_changes_ = 0;
   std::string workload_;

@@ -9,6 +9,8 @@
 // 4. The replicas are shut down together and started again. Step 3 is repeated until each prints
 //    what it printed before.
 
+#include <list>
+
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
 
@@ -30,8 +32,7 @@ class RecoveryPhase final : public DeploymentPhase {
       : context_(context), world_(context.world), control_(context.control) {
     for (const NodeGroup& group : control_.deployment().groups) {
       if (!group.has_recovery_check()) continue;
-      groups_.push_back({{context, group}});
-      groups_.back().states.read_initial_state();
+      groups_.push_back({{context, group, &baselines_.emplace_back(context, group)}});
       after_ = std::max(after_, *group.replicas->after);
       within_ = std::max(within_, group.replicas->within);
       if (group.nodes.size() > 1) agreement_ = agreement_property(context);
@@ -46,6 +47,14 @@ class RecoveryPhase final : public DeploymentPhase {
     });
   }
 
+  void before_faults(const sim::FaultDriver& faults) override {
+    for (StateBaseline& baseline : baselines_) baseline.before_faults(faults);
+  }
+
+  void before_healing() override {
+    for (StateBaseline& baseline : baselines_) baseline.before_healing();
+  }
+
   // A cluster that has not started fails the run for that reason.
   void start() override {
     if (control_.has_started()) next_ = &RecoveryPhase::pause_servers;
@@ -56,7 +65,7 @@ class RecoveryPhase final : public DeploymentPhase {
   }
 
   bool holds_clients() const override {
-    return std::ranges::any_of(groups_, &ReplicaStates::holds_clients, &Group::states);
+    return std::ranges::any_of(baselines_, &StateBaseline::holds_clients);
   }
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
@@ -68,9 +77,11 @@ class RecoveryPhase final : public DeploymentPhase {
   struct Group {
     bool restarts() const { return states.group().replicas->restarts; }
     bool is_stable() const {
-      return std::ranges::equal(previous, states.readings(), [](const auto& old, const auto& last) {
-        return old.is_success() && !last.text.empty() && old.text == last.text;
-      });
+      const auto is_same = [this](const StateReading& old, const StateReading& last) {
+        return old.is_success() && old.text == last.text &&
+               (!last.text.empty() || states.has_state());
+      };
+      return std::ranges::equal(previous, states.readings(), is_same);
     }
 
     ReplicaStates states;
@@ -100,7 +111,7 @@ class RecoveryPhase final : public DeploymentPhase {
   }
 
   PhaseStep pause_servers() {
-    if (std::ranges::any_of(groups_, &ReplicaStates::awaits_initial_state, &Group::states))
+    if (std::ranges::any_of(baselines_, &StateBaseline::is_reading))
       return PhaseStep::wait(kRecoveryTick);
     for (std::size_t id = context_.servers.size(); id < world_.node_count(); ++id)
       world_.kill({static_cast<std::uint32_t>(id)});
@@ -181,7 +192,7 @@ class RecoveryPhase final : public DeploymentPhase {
 
   // Equal outputs prove nothing if they are all empty. Fails the run in that case.
   bool has_state(const ReplicaStates& states) {
-    if (std::ranges::any_of(states.readings(), &StateReading::has_state)) return true;
+    if (states.has_state()) return true;
     control_.fail_to_start(
         *states.nodes().front(),
         "replicas.state fails, or prints nothing or an error, on every node of " +
@@ -216,6 +227,7 @@ class RecoveryPhase final : public DeploymentPhase {
   sim::World& world_;
   DeploymentControl& control_;
   std::size_t agreement_ = 0, survival_ = 0;  // The properties, if any group has them.
+  std::list<StateBaseline> baselines_;
   std::vector<Group> groups_;
   std::vector<sim::NodeId> held_back_;
   std::vector<protocols::Warning> doubts_;

@@ -7,6 +7,8 @@
 // run begins only while no fault is active and no operator's command runs, and is abandoned if a
 // fault begins or the workload ends.
 
+#include <list>
+
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
 #include "tools/core/run/evidence.hpp"
@@ -26,13 +28,15 @@ class ReplicaPhase final : public DeploymentPhase {
       : context_(context), world_(context.world), property_(agreement_property(context)) {
     for (const NodeGroup& group : context.control.deployment().groups) {
       if (!is_compared_when_quiet(group)) continue;
-      groups_.push_back({{context, group}, *group.replicas});
-      if (!group.has_recovery_check()) groups_.back().states.read_initial_state();
+      const StateBaseline* baseline =
+          group.has_recovery_check() ? nullptr : &baselines_.emplace_back(context, group);
+      groups_.push_back({{context, group, baseline}, *group.replicas});
     }
   }
 
   void before_faults(const sim::FaultDriver& faults) override {
     faults_ = &faults;
+    for (StateBaseline& baseline : baselines_) baseline.before_faults(faults);
     for (Group& group : groups_) {
       if (group.options.every) tick_after(*group.options.every, group);
     }
@@ -40,6 +44,7 @@ class ReplicaPhase final : public DeploymentPhase {
 
   void before_healing() override {
     is_healed_ = true;
+    for (StateBaseline& baseline : baselines_) baseline.before_healing();
     for (Group& group : groups_) group.comparison.reset();
   }
 
@@ -60,8 +65,8 @@ class ReplicaPhase final : public DeploymentPhase {
 
   bool rechecks_readiness() const override { return false; }
   bool holds_clients() const override {
-    return std::ranges::any_of(
-        groups_, [](const Group& each) { return each.comparison || each.states.holds_clients(); });
+    return std::ranges::any_of(baselines_, &StateBaseline::holds_clients) ||
+           std::ranges::any_of(groups_, [](const Group& each) { return !!each.comparison; });
   }
 
  private:
@@ -107,7 +112,7 @@ class ReplicaPhase final : public DeploymentPhase {
   // Returns the time until the comparison's next step, or nothing at its end. The pause between two
   // rounds grows with the time so far, because each starts a process on every replica.
   std::optional<sim::Duration> compare(Group& group) {
-    if (group.states.awaits_initial_state()) return kReplicaTick;
+    if (std::ranges::any_of(baselines_, &StateBaseline::is_reading)) return kReplicaTick;
     const sim::Time now = world_.now();
     const sim::Duration within = group.options.within;
     if (!group.comparison) group.comparison = Comparison{now, faults_->records().size(), {}};
@@ -155,6 +160,7 @@ class ReplicaPhase final : public DeploymentPhase {
   const PhaseContext context_;
   sim::World& world_;
   const std::size_t property_;
+  std::list<StateBaseline> baselines_;  // The recovery check has those of its groups.
   std::vector<Group> groups_;
   const sim::FaultDriver* faults_ = nullptr;
   bool is_healed_ = false;

@@ -25,7 +25,15 @@ const ShellPatterns& shell_patterns() {
   return patterns;
 }
 
-// Calls `add` with each statement of `text`, and with the "&&" or "||" after it.
+// Returns true if the ampersand at `position` is no part of a redirection or of arithmetic.
+bool ends_job(const std::string& text, std::size_t position, const std::string& statement) {
+  const bool is_arithmetic = statement.contains("((") && !statement.contains("))");
+  return !statement.empty() && !std::string_view("<>|").contains(statement.back()) &&
+         text[position + 1] != '>' && !is_arithmetic;
+}
+
+// Calls `add` with each statement of `text`, and with the "&&" or "||" after it. A statement that
+// runs in the background ends with its ampersand.
 void split_shell_text(const std::string& text, const StatementSink& add) {
   std::string statement;
   char quote = 0;
@@ -44,6 +52,8 @@ void split_shell_text(const std::string& text, const StatementSink& add) {
     } else if (pair == "&&" || pair == "||") {
       add(std::exchange(statement, {}), pair, "");
       ++i;
+    } else if (c == '&' && ends_job(text, i, statement)) {
+      add(std::exchange(statement, {}) + c, "", "");
     } else if (c == ';' || c == '\n') {
       add(std::exchange(statement, {}), "", "");
     } else {

@@ -31,6 +31,8 @@ class ScriptSource {
   /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
   /// a statement whose status is discarded. `step || true` shows that a failure is expected.
   bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if `set -e` ends the script when `step` fails, unless its status is tested.
+  bool stops_at(const sim::process::ExecutedProgram& step) const;
   /// Returns true if a failure of `step` fails the script without a message, wherever that runs it:
   /// by `set -e`, or by a branch that only exits or records the failure. `is_last` is false if a
   /// `FAIL:` line has followed that failure, which thus has not ended the script.
@@ -73,8 +75,11 @@ class ScriptSource {
   bool may_hold(const std::string& variable, const sim::process::ExecutedProgram& step) const;
   std::set<std::size_t> named_calls_of(const sim::process::ExecutedProgram& step) const;
   std::set<std::size_t> calls_of(const sim::process::ExecutedProgram& step) const;
+  std::set<std::size_t> possible_calls_of(const sim::process::ExecutedProgram& step) const;
   std::optional<std::size_t> repetition_of(std::size_t call,
                                            const std::set<std::size_t>& calls) const;
+  bool is_status_tested(std::size_t index) const;
+  bool is_job_tested(std::size_t call) const;
   bool overwrites_status(std::size_t call, const std::set<std::size_t>& calls) const;
   bool decides_repetition(std::size_t call, const std::set<std::size_t>& calls) const;
 
@@ -85,9 +90,11 @@ class ScriptSource {
   bool follows_failed_program(std::size_t index) const;
   std::set<std::string> status_variables() const;
   bool stops_at_errors() const;
+  bool loses_status(std::size_t index, const sim::process::ExecutedProgram& step) const;
   bool repeats_reported_check(std::size_t index) const;
   bool may_have_ended_at(std::size_t index, const std::string& output) const;
   bool records_comparison(std::size_t index, const std::set<std::string>& written) const;
+  bool counts_silent_success(std::size_t index) const;
   bool is_silent_exit(std::size_t index, int code) const;
 
   std::vector<std::string> environment_;

@@ -32,6 +32,7 @@ struct CheckPatterns {
   LogPattern test{"^(\\[\\[? |test |\\(\\(|case |command )"};
   LogPattern comparison{"==|!=|[<>]|\\$\\?"};
   LogPattern count{"pass|PASS|[Tt]otal|TOTAL|^(count|n|i|ran|checks)$"};
+  LogPattern success_count{"pass|PASS|succe|SUCCE|^(n_?)?(ok|OK|good)$"};
   LogPattern failure_text{"(^|[^A-Za-z_$])FAIL(ED)?([^A-Za-z_=+]|$)"};
 };
 
@@ -189,16 +190,27 @@ bool ScriptSource::stops_at_errors() const {
   return has_statement(check_patterns().errexit) && !has_statement(check_patterns().no_errexit);
 }
 
+// Returns true if the status of statement `index` is not that of its `step`.
+bool ScriptSource::loses_status(std::size_t index, const ExecutedProgram& step) const {
+  const std::string& text = statements_[index].text;
+  const std::size_t name = text.rfind(first_word(step_name(step)));
+  const bool is_piped = text.find('|', name == text.npos ? 0 : name) != text.npos;
+  const bool is_argument = text.contains("$(") && !check_patterns().update.match(text);
+  return (is_piped && !has_pipefail()) || is_argument || text.ends_with('&');
+}
+
+bool ScriptSource::stops_at(const ExecutedProgram& step) const {
+  const auto loses = [&](std::size_t call) { return loses_status(call, step); };
+  return stops_at_errors() && std::ranges::none_of(possible_calls_of(step), loses);
+}
+
 bool ScriptSource::fails_silently_with(const ExecutedProgram& step, bool is_last) const {
   const CheckPatterns& patterns = check_patterns();
-  const std::string name = first_word(step_name(step));
   const std::vector<std::size_t> mentions = mentions_of(step);
   const Words variables = mentions.empty() ? Words() : status_variables();
   return !mentions.empty() && std::ranges::all_of(mentions, [&](std::size_t i) {
     const Statement& each = statements_[i];
-    const bool is_piped = each.text.find('|', each.text.rfind(name)) != std::string::npos;
-    const bool is_argument = each.text.contains("$(") && !patterns.update.match(each.text);
-    if ((is_piped && !has_pipefail()) || is_argument || each.text.ends_with('&')) return false;
+    if (loses_status(i, step)) return false;
     if (each.keyword.empty() && each.connector.empty())
       return is_last && each.function.empty() && stops_at_errors();
     for (std::size_t k = i + 1; k < statements_.size(); ++k) {
@@ -289,6 +301,28 @@ bool ScriptSource::is_silent_exit(std::size_t index, int code) const {
   return is_bare_test && code == 1 && own.function.empty() && stops_at_errors();
 }
 
+// Returns true if statement `index` counts a success for the exit code, and the opposite outcome of
+// its check has no `FAIL:` line.
+bool ScriptSource::counts_silent_success(std::size_t index) const {
+  const Statement& own = statements_[index];
+  const std::string name = updated_variable(own.text);
+  if (!own.is_silent || !check_patterns().success_count.match(name)) return false;
+  const auto decides_exit = [&](const Statement& each) {
+    const bool is_ending = check_patterns().ending.match(each.text) || &each == &statements_.back();
+    return is_ending && !each.is_message() &&
+           has_word(each.text + ' ' + (each.condition ? statements_[*each.condition].text : ""),
+                    name);
+  };
+  const auto reports_failure = [&](const Statement& each) {
+    return (each.condition == own.condition || each.condition == index) &&
+           has_any_word(each.text, reporters_);
+  };
+  const bool is_in_reporter = reporters_.contains(own.function);
+  return !is_in_reporter && std::ranges::any_of(statements_, decides_exit) &&
+         std::ranges::none_of(statements_, reports_failure) &&
+         !repeats_reported_check(*own.condition);
+}
+
 std::optional<std::string> ScriptSource::silent_check(int code, const std::string& output) const {
   const Words variables = status_variables();
   Words written = variables, functions;
@@ -307,6 +341,7 @@ std::optional<std::string> ScriptSource::silent_check(int code, const std::strin
       std::cmp_equal(code, std::ranges::count_if(split_at(output, '\n'), is_failed_check));
   for (std::size_t i = 1; i < statements_.size(); ++i) {
     const Statement& each = statements_[i];
+    if (counts_silent_success(i)) return statements_[*each.condition].source;
     const bool is_update = variables.contains(updated_variable(each.text));
     if (is_update ? is_counted || !(each.is_silent || records_comparison(i, written))
                   : i >= last_ending || !is_silent_exit(i, code))

@@ -127,6 +127,22 @@ std::set<std::size_t> ScriptSource::calls_of(const ExecutedProgram& step) const 
   return calls;
 }
 
+// Returns named_calls_of(), or else the statements that may run `step` without naming it, as
+// `python3 "$1"` does.
+std::set<std::size_t> ScriptSource::possible_calls_of(const ExecutedProgram& step) const {
+  std::set<std::size_t> calls = named_calls_of(step);
+  if (!calls.empty()) return calls;
+  calls = calls_of(step);
+  const std::string program = step.arguments.empty() ? step.name : step.arguments.front();
+  for (std::size_t i = 0; i < statements_.size(); ++i) {
+    const Statement& each = statements_[i];
+    if (!each.is_message() && each.text.contains('$') &&
+        has_word(each.text, program.substr(program.rfind('/') + 1)))
+      calls.insert(i);
+  }
+  return calls;
+}
+
 // Returns the statement at which the step of `call` may be repeated: the next call, or the end of
 // its loop. Returns nothing if its function or the script ends first.
 std::optional<std::size_t> ScriptSource::repetition_of(std::size_t call,
@@ -225,13 +241,45 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return !calls.empty() && std::ranges::all_of(calls, is_discarded);
 }
 
+// `||` after a group or a subshell shows that any of its commands may fail.
+bool ScriptSource::is_status_tested(std::size_t index) const {
+  const Statement& own = statements_[index];
+  std::size_t last = index;  // The last statement of the group, which is "}" if there is one.
+  while (own.depth > 0 && last + 1 < statements_.size() && statements_[last].depth >= own.depth &&
+         (statements_[last + 1].depth >= own.depth || statements_[last + 1].text.starts_with('}')))
+    ++last;
+  return !own.keyword.empty() || own.connector == "||" || statements_[last].connector == "||" ||
+         (index + 1 < statements_.size() &&
+          retry_patterns().status.match(statements_[index + 1].text));
+}
+
+// Returns true if the script tests a `wait` for the background job of `call`.
+bool ScriptSource::is_job_tested(std::size_t call) const {
+  static const LogPattern latest_id("\\$\\{?!"), assigned("([A-Za-z_][A-Za-z0-9_]*)\\+?=");
+  static const LogPattern reused("([A-Za-z_][A-Za-z0-9_]*)=\"?\\$\\{?!");
+  std::set<std::string> holders;  // The variables that have the job's id.
+  bool is_latest = true;
+  for (std::size_t i = call + 1; i < statements_.size(); ++i) {
+    const Statement& each = statements_[i];
+    is_latest &= !each.text.ends_with('&');
+    if (const auto name = reused.match(each.text); name && !is_latest) holders.erase(*name);
+    if (!(is_latest && latest_id.match(each.text)) &&
+        std::ranges::none_of(holders, std::bind_front(&has_word, std::cref(each.text))))
+      continue;
+    if (each.text.starts_with("wait ") && (is_status_tested(i) || !each.connector.empty()))
+      return true;
+    const std::vector<std::string> loop = retry_patterns().loop.groups(each.text);
+    if (const auto name = loop.empty() ? assigned.match(each.text) : loop[3]) holders.insert(*name);
+  }
+  return false;
+}
+
 // A function that gets the step as its arguments may test it, and so may any use of its output.
 bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
-  static const LogPattern background("[^>]&( |$)"), wait_for_job("& wait +\"?[$%]");
   const auto is_in_foreground = [this](std::size_t i) {
-    return !background.match(statements_[i].text);
+    return !statements_[i].text.ends_with('&');
   };
-  std::set<std::size_t> calls = named_calls_of(step);  // Several commands may have one name.
+  std::set<std::size_t> calls = possible_calls_of(step);  // Several commands may have one name.
   if (step.ignores_interrupt && !std::ranges::all_of(calls, is_in_foreground)) {
     std::erase_if(calls, [&, all = calls](std::size_t i) {
       return is_in_foreground(i) && std::ranges::none_of(all, [&](std::size_t call) {
@@ -243,18 +291,10 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   std::set<std::string> wrappers;  // The functions that do not name the step themselves.
   for (const Statement& each : statements_) wrappers.insert(each.function);
   for (const std::size_t call : calls) wrappers.erase(statements_[call].function);
-  const auto is_condition = [&](std::size_t i) {
-    return !statements_[i].keyword.empty() || statements_[i].connector == "||" ||
-           (i + 1 < statements_.size() &&
-            (is_in_foreground(i) || wait_for_job.match(statements_[i].text)) &&
-            retry_patterns().status.match(statements_[i + 1].text));
-  };
   const auto is_tested = [&](std::size_t call) {
-    for (std::size_t i = call + 1; i < std::min(call + 3, statements_.size()); ++i) {
-      if (statements_[i].text.starts_with("wait ") && is_condition(i)) return true;
-    }
     const std::string& text = statements_[call].text;
-    return is_condition(call) || wrappers.contains(text.substr(0, text.find(' ')));
+    return (is_in_foreground(call) ? is_status_tested(call) : is_job_tested(call)) ||
+           wrappers.contains(text.substr(0, text.find(' ')));
   };
   const auto is_untested_substitution = [&](std::size_t call) {
     static const LogPattern assignment("([A-Za-z_0-9]+)=\"?\\$\\(");
@@ -268,8 +308,8 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
     });
   };
   return std::ranges::none_of(calls, is_tested) &&
-         (step.ignores_interrupt || discards_status_of(step) ||
-          std::ranges::any_of(calls, is_untested_substitution));
+         (step.ignores_interrupt || !std::ranges::all_of(calls, is_in_foreground) ||
+          discards_status_of(step) || std::ranges::any_of(calls, is_untested_substitution));
 }
 
 }  // namespace ordeal::tools

@@ -164,17 +164,29 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
     early_failures_.push_back(child);
 }
 
-// The script is the first argument of its shell other than an option, as a text or as a path.
+// The script is the first argument of its shell other than an option, as a text or as a path. A
+// utility such as `timeout`, or an inner script that stops at the error, passes the status on.
 bool Server::is_unchecked(const sim::process::ChildExit& child) {
   sim::process::Host& host = state_->host(node_);
   const std::optional<sim::process::RunningProcess> shell = host.find_process(child.parent);
   if (!shell) return true;
+  const auto caller = host.find_process(shell->parent);
+  const bool is_subshell = caller && caller->arguments == shell->arguments;
+  const bool is_step = caller && is_shell_utility(caller->name) && !is_subshell;
+  sim::process::ChildExit outer{
+      .status = child.status, .program = child.program, .parent = shell->parent};
+  if (is_step && (shell->name == "timeout" || shell->name == "flock")) return is_unchecked(outer);
   const std::vector<std::string>& arguments = shell->arguments;
   const auto script = std::find_if(arguments.begin() + int{!arguments.empty()}, arguments.end(),
                                    [](const std::string& each) { return !each.starts_with('-'); });
   if (script == arguments.end()) return child.program.ignores_interrupt;
-  return ScriptSource({shell->name, {*script}}, {*script}, file_reader_of(host, child.parent))
-      .leaves_unchecked(child.program);
+  const ScriptSource source({shell->name, Arguments(arguments.begin() + 1, script + 1)}, {*script},
+                            file_reader_of(host, child.parent));
+  if (!source.leaves_unchecked(child.program)) return false;
+  if (!is_step || !source.stops_at(child.program)) return true;
+  outer.program.name = shell->name;
+  outer.program.arguments = arguments;
+  return is_unchecked(outer);
 }
 
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,

@@ -11,6 +11,9 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr std::size_t kVariationsMin = 3;
+constexpr char kNullType = 'n';  // It fits any other type of value.
+
 using StateLines = std::vector<std::string>;
 
 StateLines state_lines(const std::string& text) {
@@ -69,8 +72,6 @@ std::string difference_kind(const std::string& original, const std::string& twin
   return without_numbers(original) == without_numbers(twin) ? "different number" : "different text";
 }
 
-using FieldPath = std::vector<std::string>;  // The names of a field and of those around it.
-
 struct ResponseFields {
   std::string value_of(const FieldPath& path) const {
     return values.contains(path) ? values.at(path) : "";
@@ -86,30 +87,35 @@ struct ResponseFields {
     return names;
   }
 
-  // Returns true if `parent` may be a map. Its values have one type, and unless the names of fields
-  // are known to vary, they are records with the same fields.
-  bool has_keys(const FieldPath& parent, bool do_names_vary) const {
+  // Returns true if `parent` may be a map. Its values have one type, and unless its names are known
+  // to vary, they are records with the same fields. Two maps may have the same keys too.
+  bool has_keys(const FieldPath& parent, const FieldHistory& history) const {
     std::set<char> inner_types;
     std::set<std::set<std::string>> records;
+    bool has_inner_map = false;
     const std::set<std::string> names = names_within(parent);
     FieldPath path = parent;
     path.emplace_back();
     for (const std::string& name : names) {
       path.back() = name;
-      inner_types.insert(types.at(path));
+      if (types.at(path) != kNullType) inner_types.insert(types.at(path));
       records.insert(names_within(path));
+      has_inner_map |= history.has_varied(path);
     }
-    return inner_types.size() == 1 && (do_names_vary || (names.size() > 1 && records.size() == 1 &&
-                                                         records.begin()->size() > 1));
+    static const LogPattern field("[a-z]");  // Codes such as "EUR" are data.
+    const bool has_records =
+        names.size() > 1 && records.size() == 1 && records.begin()->size() > 1 && !has_inner_map &&
+        std::ranges::any_of(*records.begin(), [](auto& name) { return !!field.match(name); });
+    return inner_types.size() <= 1 && (has_records || history.has_varied(parent));
   }
 
   // Returns e.g. "user.id", without the names that may be data.
-  std::string stable_name(const FieldPath& path, bool do_names_vary) {
+  std::string stable_name(const FieldPath& path, const FieldHistory& history) {
     std::vector<std::string> names;
     for (auto name = path.begin(); name != path.end(); ++name) {
       const auto [parent, is_new] = is_map.try_emplace({path.begin(), name});
-      if (is_new) parent->second = has_keys(parent->first, do_names_vary);
-      if (!parent->second) names.push_back(*name);
+      if (is_new) parent->second = has_keys(parent->first, history);
+      if (!parent->second || history.is_required(parent->first, *name)) names.push_back(*name);
     }
     return joined(names, ".");
   }
@@ -149,7 +155,8 @@ ResponseFields fields_of(std::string_view response) {
       fields.paths.push_back(path);
       const std::size_t first = response.find_first_not_of(" :=");
       const bool is_word = first == response.npos || is_word_character(response[first], "-");
-      fields.types.emplace(path, is_word ? 'a' : response[first]);
+      const bool is_null = first != response.npos && response.substr(first).starts_with("null");
+      fields.types.emplace(path, is_null ? kNullType : is_word ? 'a' : response[first]);
     }
     if (token == "{") parents.push_back(path);
     fields.values[path] += token;
@@ -163,14 +170,41 @@ ResponseFields fields_of(std::string_view response) {
 
 }  // namespace
 
+// Names without any of the previous ones may be those of an error.
+void FieldHistory::Names::add(const std::set<std::string>& names) {
+  if (sizes.empty()) last = constant = names;
+  if (std::ranges::includes(names, last) || std::ranges::includes(last, names))
+    sizes.insert(names.size());
+  if (names.size() == last.size() && alternatives.size() < kVariationsMin)
+    alternatives.insert({last, names});
+  const auto is_kept = [&](const std::string& name) { return names.contains(name); };
+  if (names.empty() || std::ranges::any_of(last, is_kept)) {
+    has_lost_name |= !std::ranges::all_of(last, is_kept);
+    std::erase_if(constant, std::not_fn(is_kept));
+  }
+  last = names;
+}
+
 void FieldHistory::add(const std::string& response) {
-  if (has_varied()) return;
-  std::set<std::string> names;
-  for (const FieldPath& path : fields_of(response).paths) names.insert(joined(path, "."));
-  if (names.empty()) return;
-  if (std::ranges::includes(names, names_) || std::ranges::includes(names_, names))
-    sizes_.insert(names.size());
-  names_ = names;
+  constexpr std::size_t kObjectsMax = 1'000;
+  const ResponseFields fields = fields_of(response);
+  if (!fields.paths.empty()) objects_[{}].add(fields.names_within({}));
+  for (const auto& [path, type] : fields.types) {
+    if (type == '{' && (objects_.size() < kObjectsMax || objects_.contains(path)))
+      objects_[path].add(fields.names_within(path));
+  }
+}
+
+bool FieldHistory::has_varied(const FieldPath& path) const {
+  if (!objects_.contains(path)) return false;
+  const Names& names = objects_.at(path);
+  return std::max(names.sizes.size(), names.alternatives.size()) >= kVariationsMin;
+}
+
+bool FieldHistory::is_required(const FieldPath& path, const std::string& name) const {
+  if (!has_varied(path)) return false;
+  const Names& names = objects_.at(path);
+  return names.has_lost_name && names.constant.size() >= 2 && names.constant.contains(name);
 }
 
 std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin,
@@ -187,8 +221,7 @@ std::vector<std::string> difference_kinds(const std::string& original, const std
     const std::string first = expected.value_of(path), second = actual.value_of(path);
     // The punctuation after a value depends on the next field.
     if (has_same_names ? first == second : values_of(first) == values_of(second)) continue;
-    const std::string name =
-        (first.empty() ? actual : expected).stable_name(path, history.has_varied());
+    const std::string name = (first.empty() ? actual : expected).stable_name(path, history);
     kinds.insert(difference_kind(first, second) + (name.empty() ? "" : " in " + name));
   }
   // If many names differ, they are probably data too.

@@ -1,6 +1,7 @@
 #pragma once
 // Describes briefly how two outputs of a state command, or two responses in a twin run, differ.
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -11,16 +12,31 @@ namespace ordeal::tools {
 /// only `after` has, each after "+ ". If only the order differs, shows the first displaced lines.
 std::vector<std::string> state_difference(const std::string& before, const std::string& after);
 
-/// Notices whether the responses to one command gain or lose fields, as a map does.
+using FieldPath = std::vector<std::string>;  ///< The names of a field and of those around it.
+
+/// Notices which objects in the responses to one command change their names, as a map does.
 class FieldHistory {
  public:
   void add(const std::string& response);
-  /// Returns true after three numbers of fields. An optional field gives only two.
-  bool has_varied() const { return sizes_.size() >= 3; }
+  /// Returns true if the object at `path` has had three numbers of names, or three sets of names of
+  /// one size. A single optional field gives neither.
+  bool has_varied(const FieldPath& path) const;
+  /// Returns true if that object has always had `name` and another one, while it has lost others. A
+  /// record with several optional fields does so.
+  bool is_required(const FieldPath& path, const std::string& name) const;
 
  private:
-  std::set<std::string> names_;  // The fields of the last response with fields.
-  std::set<std::size_t> sizes_;
+  struct Names {
+    void add(const std::set<std::string>& names);
+
+    std::set<std::string> last, constant;
+    std::set<std::size_t> sizes;
+    std::set<std::set<std::string>>
+        alternatives;  // The first few with the size of their predecessor.
+    bool has_lost_name = false;
+  };
+
+  std::map<FieldPath, Names> objects_;
 };
 
 /// Returns the kind of difference between two unequal responses, such as "ok 7" or "fail busy":

@@ -154,10 +154,14 @@ std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
                                                                 : first;
 }
 
+bool is_of_static_program(const std::vector<sim::process::Frame>& stack) {
+  return std::ranges::none_of(stack,
+                              [](const auto& each) { return each.site.starts_with("libc.so"); });
+}
+
 // Returns the frames of `stack` that are outside runtimes and the C library.
 std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& stack) {
-  const bool is_static = std::ranges::none_of(
-      stack, [](const auto& each) { return each.site.starts_with("libc.so"); });
+  const bool is_static = is_of_static_program(stack);
   // Many other programs are called "node" too.
   const bool is_node_js = std::ranges::any_of(stack, [](const auto& each) {
     return each.site.starts_with("libnode") || frame_patterns().node_function.match(each.function);
@@ -177,6 +181,25 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
   std::vector<SourceFrame> own = native;
   std::erase_if(own, [](const SourceFrame& each) { return !!library.match(each.function); });
   return own_frame(own) ? own : native;
+}
+
+// Without symbols, no name shows that a function is a helper such as `die`, or belongs to a static
+// C library. If such a program ends itself, the location therefore includes the callers. It needs
+// fewer of them if a message distinguishes the errors.
+std::optional<SourceFrame> native_frame(const std::vector<sim::process::Frame>& stack,
+                                        sim::process::ExitStatus status, bool has_message) {
+  constexpr std::size_t kLibraryFrames = 3;
+  const std::vector<SourceFrame> frames = from_first_panic(native_frames(stack));
+  std::optional<SourceFrame> frame = responsible_frame(frames);
+  if (!frame || !frame->function.empty() || (status.code == 0 && status.signal != SIGABRT))
+    return frame;
+  const std::size_t callers_max =
+      (has_message ? 1 : 3) + (is_of_static_program(stack) ? kLibraryFrames : 0);
+  for (std::size_t i = 1; i < frames.size() && i <= callers_max; ++i) {
+    if (frames[i - 1].function.empty())
+      frame->location += " from " + short_location(frames[i].location);
+  }
+  return frame;
 }
 
 // Returns e.g. " from KeyError in push" if Python's last exception was raised because of another
@@ -252,7 +275,8 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
 }
 
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
-                     const std::vector<sim::process::Frame>& stack, bool ends_with_message) {
+                     const std::vector<sim::process::Frame>& stack, bool ends_with_message,
+                     const ValueMask& mask) {
   constexpr std::size_t kTailBytesMax = 64 << 10;
   const std::string ending = status.signal != 0 ? sim::process::signal_name(status.signal)
                                                 : "exit " + std::to_string(status.code);
@@ -264,7 +288,9 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   std::optional<SourceFrame> frame = responsible_frame(traceback);
   if (frame && frame->function.empty())
     frame->function = without_folder(frame->location.substr(0, frame->location.find(':')));
-  if (!frame) frame = responsible_frame(from_first_panic(native_frames(stack)));
+  const bool has_message = ends_with_message || ends_with_error(output);
+  const bool has_words = status.code != 0 && has_message && !exit_message_pattern(output).empty();
+  if (!frame) frame = native_frame(stack, status, has_words);
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output, traceback.exception);
@@ -273,12 +299,12 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
-  const bool has_message = ends_with_message || ends_with_error(output);
-  if (const std::string words = exit_message_pattern(output);
-      traceback.is_of_thread && traceback.has_later_output && has_message && !words.empty())
-    detail += ", " + words;
-  if (traceback.frames.empty() && status.code != 0 && has_message)
-    detail = exit_message_pattern(output);
+  if (traceback.frames.empty() && status.code != 0 && has_message) {
+    detail = exit_message_pattern(output, mask);
+  } else if (traceback.is_of_thread && traceback.has_later_output && has_message) {
+    if (const std::string words = exit_message_pattern(output, mask); !words.empty())
+      detail += ", " + words;
+  }
   if (!detail.empty()) suffix += " (" + detail + ')';
   const std::vector<std::string> died_at =
       frame_patterns().perl.groups(status.code != 0 ? last_line(output) : "");

@@ -27,10 +27,11 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames);
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of
 /// `output`, or else from `stack`. Skips libraries, interpreters, and helpers such as `fatal`.
-/// If `ends_with_message` is set and there is no traceback, adds exit_message_pattern().
+/// If `ends_with_message` is set and there is no traceback, adds exit_message_pattern() with
+/// `mask`.
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
                      const std::vector<sim::process::Frame>& stack = {},
-                     bool ends_with_message = false);
+                     bool ends_with_message = false, const ValueMask& mask = {});
 
 /// Returns true if `output` ends with a traceback of Python's main program. The process then
 /// returns from main(), which `stack` must show, but only once its other threads have ended.

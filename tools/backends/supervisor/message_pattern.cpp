@@ -1,6 +1,7 @@
 #include "tools/backends/supervisor/message_pattern.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <vector>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -24,6 +25,31 @@ std::vector<std::string> constant_words(const std::string& text) {
   return words;
 }
 
+bool precedes_name(const std::string& word) {
+  static const LogPattern noun("^(key|user|table|topic|queue|account|item)$");
+  return noun.match(word).has_value();
+}
+
+// Returns the descriptions of all values of errno, in lower case.
+std::string error_descriptions() {
+  constexpr int kErrorMax = 255;
+  std::string text;
+  for (int error = 1; error <= kErrorMax; ++error) {
+    if (const char* description = ::strerrordesc_np(error)) text += lower_case(description) + '\n';
+  }
+  return text;
+}
+
+// Returns `word` with a digit in place of each of its constant_words() that `is_known` rejects.
+std::string with_known_parts(std::string word,
+                             const std::function<bool(const std::string&)>& is_known) {
+  for (const std::string& part : constant_words(' ' + word)) {
+    const std::size_t at = word.find(part);
+    if (at != word.npos && !is_known(part)) word.replace(at, part.size(), "0");
+  }
+  return word;
+}
+
 }  // namespace
 
 std::string last_line(std::string_view output) {
@@ -31,7 +57,37 @@ std::string last_line(std::string_view output) {
   return std::string(output.substr(output.rfind('\n') + 1, 500));
 }
 
-std::string exit_message_pattern(std::string_view output) {
+std::string without_values(const std::string& line, std::string_view program_text) {
+  static const LogPattern error_name("^[A-Z]+$|^[A-Z][a-z]+$|(Error|Exception)$"),
+      phrase("^[^ ]*[A-Za-z]{2}[:,]? [A-Za-z]{2}");
+  static const std::string errors = error_descriptions();
+  const auto is_known = [&](const std::string& part) {
+    return error_name.match(part) || errors.contains(lower_case(part)) ||
+           program_text.contains(lower_case(part));
+  };
+  std::vector<std::string> words = split_at(line, ' '), masked = words;
+  std::vector<std::size_t> significant;  // A short word such as "is" occurs in any text.
+  bool has_phrase = false;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    masked[i] = with_known_parts(words[i], is_known);
+    if (words[i].size() > 3 || masked[i] != words[i]) significant.push_back(i);
+    const std::string pair = i > 0 ? words[i - 1] + ' ' + words[i] : "";
+    has_phrase = has_phrase || (phrase.match(pair) && program_text.contains(lower_case(pair)));
+  }
+  const auto is_unknown = [&](std::size_t k) {
+    return k < significant.size() && masked[significant[k]] != words[significant[k]];
+  };
+  std::vector<std::string> result = words;
+  for (std::size_t k = 0; has_phrase && k < significant.size(); ++k) {
+    const std::size_t i = significant[k];
+    const bool is_omitted_anyway = i > 0 && precedes_name(words[i - 1]);
+    if (!is_omitted_anyway && !is_unknown(k + 1) && (k == 0 || !is_unknown(k - 1)))
+      result[i] = masked[i];
+  }
+  return joined(result, " ");
+}
+
+std::string exit_message_pattern(std::string_view output, const ValueMask& mask) {
   static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1");
   output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
   // node.hpp prints the request after the error.
@@ -44,16 +100,15 @@ std::string exit_message_pattern(std::string_view output) {
   // caller adds a clause.
   static const LogPattern type(": ([A-Z][A-Za-z]+(Error|Exception))\\("),
       inner_clause("^.*[a-z]: ([a-z]+ [a-z]+) [^:]+: (not found|no such [a-z]+|already exists)$");
-  const std::string words = message_pattern(line);
+  const std::string words = message_pattern(mask ? mask(line) : line);
   const std::string detail = type.match(line).value_or(inner_clause.match(line).value_or(""));
   if (words.contains(detail)) return words;
   return words.empty() ? detail : words + ' ' + detail;
 }
 
 std::string message_pattern(const std::string& line, std::size_t words_max) {
-  static const LogPattern precedes_name("^(key|user|table|topic|queue|account|item)$"),
-      network_error(
-          "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
+  static const LogPattern network_error(
+      "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
       root_cause("^.*(: |err(or)?\"?[:=] ?\")([A-Za-z][a-z]+ [A-Za-z]{2,}([^A-Za-z0-9].*)?)$");
   // A wrapped error has its root cause in the last clause. Network errors vary with the timing.
   const std::vector<std::string> parts = root_cause.groups(line);
@@ -64,7 +119,7 @@ std::string message_pattern(const std::string& line, std::size_t words_max) {
     std::vector<std::string> words = constant_words(clause);
     words.resize(std::min(words.size(), words_max));
     const auto is_name = [&](const std::string& previous, const std::string& word) {
-      return precedes_name.match(previous) &&
+      return precedes_name(previous) &&
              LogPattern(previous + "[^A-Za-z0-9'\"]+" + word).match(clause);
     };
     for (std::size_t i = 0; i < words.size(); ++i) {

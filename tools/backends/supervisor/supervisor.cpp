@@ -79,6 +79,9 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
     is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
+  command.on_redirected_output = [this](std::string_view bytes, int process) {
+    redirected_output_[process].add(bytes, node_.kernel().now());
+  };
   command.on_file_created = [this](const std::string& path, int) {
     static const LogPattern log_file("[._-](log|err|out)$|/logs?/");
     if (state_.created_files.insert(path).second && state_.log_offsets.size() < kLogFilesMax &&
@@ -86,9 +89,9 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
       state_.log_offsets.emplace(path, 0);
   };
   command.keeps_last_stack = true;
-  command.on_wait = [this](int child) {
-    if (is_starting()) awaited_children_.insert(child);
-  };
+  command.on_wait = std::bind_front(&Supervisor::on_wait, this);
+  command.on_file_read = [this](const std::string& path, int) { program_text_.add_file(path); };
+  program_text_.add_command(command);
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
   forget_output();
@@ -112,6 +115,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
 void Supervisor::forget_output() {
   last_output_ = {};
   process_output_.clear();
+  redirected_output_.clear();
   for (auto& [path, offset] : state_.log_offsets)
     offset = host_->read_file(path).value_or("").size();
 }
@@ -148,7 +152,13 @@ ExitCause Supervisor::printed_cause(const sim::process::ChildExit& child) const 
   // The output of the child may have come through a pipe.
   const RecentOutput& output = own != process_output_.end() ? own->second : last_output_;
   const std::string_view text = output.recent_text(node_.kernel().now());
-  return exit_cause(child.status, text, {}, is_last_output_error_ && !text.empty());
+  return exit_cause(child.status, text, {}, is_last_output_error_ && !text.empty(), value_mask());
+}
+
+ValueMask Supervisor::value_mask() const {
+  return [this](const std::string& line) {
+    return without_values(line, program_text_.read(*host_, state_.created_files));
+  };
 }
 
 void Supervisor::note_guarded_child_exit(ExitStatus status) {
@@ -259,7 +269,7 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status, std::string_vie
   if (output.empty() && status.code == 1 &&
       ends_with_uncaught_exception(last_output_.text, thread.stack))
     output = last_output_.text;
-  failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_);
+  failure.cause = exit_cause(status, output, thread.stack, is_last_output_error_, value_mask());
   if (failure.cause.suffix.empty() && failure.cause.site.empty() && status.code != 0) {
     if (const std::string logged = logged_traceback(); !logged.empty())
       failure.cause = exit_cause(status, logged);

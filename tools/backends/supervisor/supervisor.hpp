@@ -22,6 +22,7 @@
 
 #include "sim/process/host.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
+#include "tools/backends/supervisor/program_text.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
 #include "tools/backends/supervisor/worker_errors.hpp"
 
@@ -102,6 +103,13 @@ class Supervisor {
     sim::process::ExitStatus status;
     std::string output;
     std::optional<sim::process::CrashedThread> crash;
+    bool is_child_of_python;
+    sim::Time ended;
+  };
+
+  struct Polling {
+    sim::Time first, last;
+    std::optional<sim::Duration> first_interval = {};
   };
 
   bool is_starting() const { return state_.unready_since && !state_.is_rechecked; }
@@ -113,15 +121,19 @@ class Supervisor {
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
   void excuse(const std::string& event);
   std::string logged_traceback() const;
+  ValueMask value_mask() const;
   bool fail(ProcessFailure failure, sim::process::ExitStatus status, std::string_view output);
   void finish_shutdown();
 
   // In supervisor_children.cpp.
   void on_child_exit(const sim::process::ChildExit& child);
   FileReader file_reader() const;
+  std::string take_output(const sim::process::ChildExit& child);
   bool has_exited_by_bug(sim::process::ExitStatus status, std::string_view output,
                          BugScope scope) const;
   bool is_unchecked(const sim::process::ChildExit& child) const;
+  void on_wait(int child, bool is_poll);
+  bool is_awaited(const EarlyExit& exit) const;
   bool is_replaced(const EarlyExit& failure) const;
   bool is_probe(const EarlyExit& failure, bool is_ready);
   void report_child(sim::process::ExitStatus status, std::string_view output);
@@ -137,9 +149,11 @@ class Supervisor {
   sim::process::JobId job_ = 0;
   sim::Time launched_at_{};
   RecentOutput last_output_;
-  std::map<int, RecentOutput> process_output_;  // By process.
+  std::map<int, RecentOutput> process_output_, redirected_output_;  // By process.
   std::vector<EarlyExit> early_exits_;
-  std::set<int> awaited_children_;                    // During the start; see Command::on_wait.
+  std::set<int> awaited_children_;          // During the start; see Command::on_wait.
+  std::map<int, Polling> polled_children_;  // Likewise.
+  ProgramText program_text_;
   std::optional<sim::process::CrashedThread> crash_;  // Set until the exit is reported.
   bool is_last_output_error_ = false;                 // It went to standard error.
   std::optional<sim::Time> child_failed_at_;

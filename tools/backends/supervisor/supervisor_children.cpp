@@ -42,15 +42,29 @@ bool Supervisor::is_unchecked(const sim::process::ChildExit& child) const {
   return options_.is_unchecked ? options_.is_unchecked(child) : child.program.ignores_interrupt;
 }
 
-// Once the server is ready, a shell may run anything, so its children count only if they have begun
-// by then or just after, run in the background or unchecked, and if the script goes on.
+// Returns what `child` has printed just before its end. The output of a script's background job may
+// go through a pipe or into a file. Any other parent that captures it deals with the errors.
+std::string Supervisor::take_output(const sim::process::ChildExit& child) {
+  const sim::Time now = node_.kernel().now();
+  const auto take = [&](std::map<int, RecentOutput>& outputs) {
+    const auto entry = outputs.extract(child.id);
+    return std::string(entry ? entry.mapped().recent_text(now) : "");
+  };
+  const std::string direct = take(process_output_), redirected = take(redirected_output_);
+  if (child.status.is_crash()) return std::string(last_output_.recent_text(now));
+  const bool is_job = child.program.ignores_interrupt && is_shell_utility(child.parent_name) &&
+                      !is_shell_utility(child.program.name);
+  return is_job && has_exited_by_bug(child.status, redirected, BugScope::rejected_input)
+             ? redirected
+             : direct;
+}
+
+// Once the server is ready, the child of a shell counts only if the script goes on without testing
+// its status. A background job from the start counts even if the script then waits for it.
 void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   constexpr sim::Duration kScriptDelay = std::chrono::milliseconds(100);
   const sim::Time now = node_.kernel().now();
-  const auto output = process_output_.extract(child.id);
-  const std::string text(child.status.is_crash() ? last_output_.recent_text(now)
-                         : output                ? output.mapped().recent_text(now)
-                                                 : "");
+  const std::string text = take_output(child);
   const bool is_unsupported = child.status.signal == SIGILL || child.status.signal == SIGSYS;
   if (child.status.is_crash() && !(is_unsupported && is_starting() && child.ports.empty()))
     return report_child(child.status, text);
@@ -68,9 +82,9 @@ void Supervisor::on_child_exit(const sim::process::ChildExit& child) {
   if (!is_shell_utility(child.parent_name) || (state_.is_shutting_down && is_early))
     return report_child(child.status, text);
   // A probe may succeed before the script has started all its jobs.
-  if (!child.ports.empty() || started - kScriptDelay > state_.last_ready ||
-      !(child.program.ignores_interrupt || is_unchecked(child)))
-    return;
+  const bool is_first_job =
+      child.program.ignores_interrupt && started - kScriptDelay <= state_.last_ready;
+  if (!child.ports.empty() || !(is_first_job || is_unchecked(child))) return;
   node_.after(kScriptDelay, [this, job = job_, status = child.status, text] {
     if (host_->is_running(job) && !state_.is_shutting_down) report_child(status, text);
   });
@@ -89,7 +103,38 @@ void Supervisor::note_early_exit(const sim::process::ChildExit& child, bool has_
   const std::vector<sim::process::ListedProcess> running = list_processes(*host_);
   early_exits_.push_back({child.id, std::max(child.id, running.empty() ? 0 : running.back().id),
                           command_of(child.program.arguments), is_fork, child.status, output,
-                          std::exchange(crash_, {})});
+                          std::exchange(crash_, {}), child.parent_name.starts_with("python"),
+                          node_.kernel().now()});
+}
+
+void Supervisor::on_wait(int child, bool is_poll) {
+  if (!is_starting()) return;
+  if (!is_poll) return void(awaited_children_.insert(child));
+  const sim::Time now = node_.kernel().now();
+  const auto [entry, is_new] = polled_children_.try_emplace(child, now, now);
+  Polling& polling = entry->second;
+  if (!is_new && !polling.first_interval) polling.first_interval = now - polling.first;
+  polling.last = now;
+}
+
+// Python waits with a timeout by polling one child, at intervals that grow from 1 ms to 50 ms. If
+// it has read the child's output to its end, one poll may suffice. A master polls all of its
+// workers in turn, and less often.
+bool Supervisor::is_awaited(const EarlyExit& exit) const {
+  constexpr sim::Duration kFirstIntervalMax = std::chrono::milliseconds(5);
+  constexpr sim::Duration kPollIntervalMax = std::chrono::milliseconds(60);
+  if (awaited_children_.contains(exit.id)) return true;
+  const auto own = polled_children_.find(exit.id);
+  if (!exit.is_child_of_python || own == polled_children_.end()) return false;
+  const auto is_polled_too = [&](const auto& other) {
+    const auto& [id, polling] = other;
+    return id != exit.id && id <= exit.newest_id && polling.last >= exit.ended &&
+           polling.first <= own->second.last + kPollIntervalMax;
+  };
+  const sim::Duration delay = own->second.last - exit.ended;
+  return delay >= sim::Duration::zero() && delay <= kPollIntervalMax &&
+         own->second.first_interval.value_or(delay) <= kFirstIntervalMax &&
+         std::ranges::none_of(polled_children_, is_polled_too);
 }
 
 // A process may raise an error of its own until another service is ready, and be started again.
@@ -106,16 +151,16 @@ bool Supervisor::is_replaced(const EarlyExit& failure) const {
 // A launcher may repeat a probe until that succeeds. One for a missing feature fails at every
 // start, and so also before the first fault. All forks have the same command line.
 bool Supervisor::is_probe(const EarlyExit& failure, bool is_ready) {
-  const bool is_awaited = awaited_children_.contains(failure.id);
+  const bool has_waiter = is_awaited(failure);
   const auto is_retry = [&](const EarlyExit& other) {
     return other.status.is_success() && other.id > failure.id && other.command == failure.command &&
-           (!failure.is_fork || (is_awaited && awaited_children_.contains(other.id)));
+           (!failure.is_fork || (has_waiter && is_awaited(other)));
   };
   if (!failure.status.is_crash() &&
       (std::ranges::any_of(early_exits_, is_retry) || is_replaced(failure)))
     return true;
-  if (failure.status.is_crash() ? !is_awaited
-                                : !is_failed_probe(failure.output, file_reader(), is_awaited))
+  if (failure.status.is_crash() ? !has_waiter
+                                : !is_failed_probe(failure.output, file_reader(), has_waiter))
     return false;
   const std::string probe = failure.command + failure.status.text();
   if (is_ready && !state_.last_ready) state_.failed_probes.insert(probe);
@@ -135,6 +180,7 @@ void Supervisor::report_early_failures(bool is_ready) {
   crash_ = own_crash;
   early_exits_.clear();
   awaited_children_.clear();
+  polled_children_.clear();
 }
 
 void Supervisor::report_child(ExitStatus status, std::string_view output) {
