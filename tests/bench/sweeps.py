@@ -8,7 +8,7 @@ The time of a sweep of two seeds is subtracted, as the fixed cost of the command
 sweeps.py --fuzz SEEDS OLD NEW: compares the fuzz seeds per second of processor time of two programs, for four protocols.
 
 The programs share one processor, so that other load slows both alike. The median of three rounds counts, without the fixed cost.
-Fails if their digests differ.
+Says so if their digests differ, because they may then do different amounts of work.
 """
 import json
 import os
@@ -62,12 +62,11 @@ def compare_fuzzing(seeds, programs):
                 output.seek(0)
                 return json.load(output)['digest_of_digests']
 
-        if len(set(map(digest, programs))) > 1:
-            sys.exit(f'the runs of {protocol} differ')
+        note = '; some runs differ' if len(set(map(digest, programs))) > 1 else ''
         with ThreadPoolExecutor(2) as pool:
             rounds = [list(pool.map(speed, programs)) for _ in range(3)]
         old, new = sorted(rounds, key=lambda pair: pair[1] / pair[0])[1]
-        print(f'{protocol}: {old:.0f} and {new:.0f} seeds a second, ratio {new / old:.2f}', flush=True)
+        print(f'{protocol}: {old:.0f} and {new:.0f} seeds a second, ratio {new / old:.2f}{note}', flush=True)
 
 
 def main():

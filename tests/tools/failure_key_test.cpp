@@ -150,9 +150,11 @@ TEST_CASE("two rules of one property are listed, shrunk and kept apart") {
       run({file, "--seeds", "2", "--set", "check=[invariants]"})["scenarios"][0]["failures"];
   REQUIRE(listed.size() == 2);
   const Json second = listed[1]["key"];
-  CHECK(run({file, "--set", "focus=" + second.dump()})["runs"][0]["key"] == second);
-  CHECK(folder.sim({"shrink", "@last"}).exit == 0);
-  CHECK(run({"runs/latest/minimal.yaml", "--keep", "none"})["runs"][0]["key"] == second);
+  for (const Json& key : {listed[0]["key"], second}) {
+    CHECK(run({file, "--set", "focus=" + key.dump()})["runs"][0]["key"] == key);
+    CHECK(folder.sim({"shrink", "@last"}).exit == 0);
+    CHECK(run({"runs/latest/minimal.yaml", "--keep", "none"})["runs"][0]["key"] == key);
+  }
   CHECK(folder.sim({"keep", "@last"}).exit == 0);
   CHECK(run({"regressions"})["runs"][0]["failures"].back()["key"] == second);
 }

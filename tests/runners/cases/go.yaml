@@ -1296,3 +1296,15 @@ closure_leaves_after_known_failure:
   known:
   - subject: TestCart
   expect: pass
+
+all_subtests_skip:
+  source: 'common: each row of a table skips itself without a database'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import "testing"
+      func TestRows(t *testing.T) {
+        for _, name := range []string{"a", "b"} { t.Run(name, func(t *testing.T) { t.Skip("no database") }) }
+      }
+  expect: broken

@@ -1094,3 +1094,10 @@ retry_of_npm_test:
       npm test || npm test
     package.json: '{"scripts":{"test":"python3 -m unittest"}}'
   expect: pass
+
+empty_file:
+  source: 'common: a test file whose tests have all been removed; Node.js reports the file itself as passed'
+  command: node --test
+  files:
+    a.test.js: ""
+  expect: broken
