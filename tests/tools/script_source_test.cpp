@@ -175,11 +175,22 @@ TEST_CASE("only a wait for the job itself tests its status") {
   };
   CHECK_FALSE(is_unchecked("wait $! && echo ok"));
   CHECK_FALSE(is_unchecked("a=${!}; sleep 1 & b=$!; wait $b $a || echo skipped"));
-  CHECK_FALSE(
-      is_unchecked("all+=($!); for each in ${all[@]}; do wait $each || echo skipped; done"));
+  CHECK_FALSE(is_unchecked("wait %1 || echo skipped"));
+  CHECK_FALSE(is_unchecked("join() { wait $1 || echo skipped; }; join $!"));
+  CHECK(is_unchecked("a=$!; ./server & b=$!; stop() { wait $b $a || true; }; wait $b"));
+  CHECK(is_unchecked("a=$!; ./server & b=$!; wait $a $b; exit $?"));
   CHECK(is_unchecked("pid=$!; ./server & pid=$!; wait $pid || exit 1"));
   CHECK(is_unchecked("stop() { wait $server || true; }; ./server & server=$!; wait $server"));
   CHECK(is_unchecked("./server & wait \"${!}\"; exit $?"));
+}
+
+TEST_CASE("a step may be in a background group, or be named by a variable") {
+  const auto is_unchecked = [](const char* script, bool is_job) {
+    return shell_source(script).leaves_unchecked({"bash", {"bash", "job.sh", "check"}, {}, is_job});
+  };
+  CHECK_FALSE(is_unchecked("(\ncd .\nbash job.sh check\n) &\nwait $! || echo skipped", true));
+  CHECK(is_unchecked("for f in *.sh; do bash $f check; done; ./server", false));
+  CHECK_FALSE(is_unchecked("bash job.sh work $HOST &\nbash job.sh check && echo ok", false));
 }
 
 TEST_CASE("a script stops at a step unless a pipeline or an argument loses its status") {

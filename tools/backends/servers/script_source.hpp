@@ -78,6 +78,7 @@ class ScriptSource {
   std::set<std::size_t> possible_calls_of(const sim::process::ExecutedProgram& step) const;
   std::optional<std::size_t> repetition_of(std::size_t call,
                                            const std::set<std::size_t>& calls) const;
+  bool discards_statuses(const std::set<std::size_t>& calls) const;
   bool is_status_tested(std::size_t index) const;
   bool is_job_tested(std::size_t call) const;
   bool overwrites_status(std::size_t call, const std::set<std::size_t>& calls) const;

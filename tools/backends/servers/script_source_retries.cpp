@@ -219,9 +219,8 @@ bool ScriptSource::overwrites_status(std::size_t call, const std::set<std::size_
 
 // The status of a last statement is not discarded: it becomes that of the function, block or
 // script.
-bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
+bool ScriptSource::discards_statuses(const std::set<std::size_t>& calls) const {
   const RetryPatterns& patterns = retry_patterns();
-  const std::set<std::size_t> calls = named_calls_of(without_shell(step));
   const auto is_discarded = [&](std::size_t call) {
     const Statement& own = statements_[call];
     if (overwrites_status(call, calls)) return true;
@@ -241,6 +240,10 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return !calls.empty() && std::ranges::all_of(calls, is_discarded);
 }
 
+bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
+  return discards_statuses(named_calls_of(without_shell(step)));
+}
+
 // `||` after a group or a subshell shows that any of its commands may fail.
 bool ScriptSource::is_status_tested(std::size_t index) const {
   const Statement& own = statements_[index];
@@ -248,28 +251,36 @@ bool ScriptSource::is_status_tested(std::size_t index) const {
   while (own.depth > 0 && last + 1 < statements_.size() && statements_[last].depth >= own.depth &&
          (statements_[last + 1].depth >= own.depth || statements_[last + 1].text.starts_with('}')))
     ++last;
+  if (last != index && statements_[last].text.ends_with('&') && is_job_tested(last)) return true;
   return !own.keyword.empty() || own.connector == "||" || statements_[last].connector == "||" ||
          (index + 1 < statements_.size() &&
           retry_patterns().status.match(statements_[index + 1].text));
 }
 
-// Returns true if the script tests a `wait` for the background job of `call`.
+// Returns true if the script tests a `wait` for the background job of `call`, or passes the job to
+// a function. The status of `wait` is that of its last operand. A handler of a signal, which waits
+// for all jobs, is in another function.
 bool ScriptSource::is_job_tested(std::size_t call) const {
-  static const LogPattern latest_id("\\$\\{?!"), assigned("([A-Za-z_][A-Za-z0-9_]*)\\+?=");
-  static const LogPattern reused("([A-Za-z_][A-Za-z0-9_]*)=\"?\\$\\{?!");
+  static const LogPattern assignment("([A-Za-z_][A-Za-z0-9_]*)=\"?\\$\\{?!"),
+      latest_job("\\$\\{?!|^wait +(-n|\"?%|\"?\\$\\()"), redirection(" +[0-9&]?>.*");
   std::set<std::string> holders;  // The variables that have the job's id.
   bool is_latest = true;
   for (std::size_t i = call + 1; i < statements_.size(); ++i) {
     const Statement& each = statements_[i];
+    if (!each.function.empty() && each.function != statements_[call].function) continue;
     is_latest &= !each.text.ends_with('&');
-    if (const auto name = reused.match(each.text); name && !is_latest) holders.erase(*name);
-    if (!(is_latest && latest_id.match(each.text)) &&
-        std::ranges::none_of(holders, std::bind_front(&has_word, std::cref(each.text))))
+    if (const auto name = assignment.match(each.text)) {
+      holders.erase(*name);
+      if (is_latest) holders.insert(*name);
+    }
+    const std::vector<std::string> words = split_at(redirection.replace_all(each.text, ""), ' ');
+    if (words.size() < 2 ||
+        (!(is_latest && latest_job.match(each.text)) &&
+         std::ranges::none_of(holders, std::bind_front(&has_word, std::cref(words.back())))))
       continue;
-    if (each.text.starts_with("wait ") && (is_status_tested(i) || !each.connector.empty()))
+    if (words[0] == "wait" ? is_status_tested(i) || !each.connector.empty()
+                           : std::ranges::contains(statements_, words[0], &Statement::function))
       return true;
-    const std::vector<std::string> loop = retry_patterns().loop.groups(each.text);
-    if (const auto name = loop.empty() ? assigned.match(each.text) : loop[3]) holders.insert(*name);
   }
   return false;
 }
@@ -307,9 +318,11 @@ bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
       return (decides && has_word(each.text, *name)) || with_default.match(each.text);
     });
   };
+  const bool is_job =
+      step.ignores_interrupt || (!calls.empty() && std::ranges::none_of(calls, is_in_foreground));
   return std::ranges::none_of(calls, is_tested) &&
-         (step.ignores_interrupt || !std::ranges::all_of(calls, is_in_foreground) ||
-          discards_status_of(step) || std::ranges::any_of(calls, is_untested_substitution));
+         (is_job || discards_statuses(possible_calls_of(without_shell(step))) ||
+          std::ranges::any_of(calls, is_untested_substitution));
 }
 
 }  // namespace ordeal::tools
