@@ -174,7 +174,8 @@ TEST_CASE("only a wait for the job itself tests its status") {
         .leaves_unchecked({"python3", {"python3", "job.py"}, {}, true});
   };
   CHECK_FALSE(is_unchecked("wait $! && echo ok"));
-  CHECK_FALSE(is_unchecked("a=${!}; sleep 1 & b=$!; wait $b $a || echo skipped"));
+  CHECK_FALSE(is_unchecked("a=${!}; sleep 1 & b=$!; wait $a || echo skipped"));
+  CHECK(is_unchecked("a=$!; ./server & b=$!; wait $b $a; exit $?"));
   CHECK_FALSE(is_unchecked("wait %1 || echo skipped"));
   CHECK_FALSE(is_unchecked("join() { wait $1 || echo skipped; }; join $!"));
   CHECK(is_unchecked("a=$!; ./server & b=$!; stop() { wait $b $a || true; }; wait $b"));

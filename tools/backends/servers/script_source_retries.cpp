@@ -278,6 +278,7 @@ bool ScriptSource::is_job_tested(std::size_t call) const {
         (!(is_latest && latest_job.match(each.text)) &&
          std::ranges::none_of(holders, std::bind_front(&has_word, std::cref(words.back())))))
       continue;
+    if (words[0] == "wait" && words.size() > 2 && !is_latest) continue;  // It may never end.
     if (words[0] == "wait" ? is_status_tested(i) || !each.connector.empty()
                            : std::ranges::contains(statements_, words[0], &Statement::function))
       return true;
