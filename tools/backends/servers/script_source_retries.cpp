@@ -286,7 +286,7 @@ bool ScriptSource::is_job_tested(std::size_t call) const {
   return false;
 }
 
-// A function that gets the step as its arguments may test it, and so may any use of its output.
+// A function that gets the step as its arguments may test it, and so may a condition on its output.
 bool ScriptSource::leaves_unchecked(const ExecutedProgram& step) const {
   const auto is_in_foreground = [this](std::size_t i) {
     return !statements_[i].text.ends_with('&');
