@@ -70,6 +70,7 @@ class FakeDeployment final : public DeploymentControl {
   const ExpectedFailures& failures() const override { return expected; }
   const RequiredEvidence& required_evidence() const override { return evidence; }
   std::optional<GuardedTest>& guarded_test() override { return failed_guarded_test; }
+  ControlFacts& control_facts() override { return facts; }
   const Supervision& supervision() const override { return supervision_; }
   void recheck_readiness(bool) override { ++recheck_count; }
   std::string unmet_condition(sim::Node&) const override { return "it hangs"; }
@@ -109,6 +110,7 @@ class FakeDeployment final : public DeploymentControl {
   ExpectedFailures expected;
   RequiredEvidence evidence{.needs_operations = false};  ///< No workload changes the state.
   std::optional<GuardedTest> failed_guarded_test;
+  ControlFacts facts;
   std::vector<std::string> hanging;  ///< The nodes that do not become ready while they are listed.
   std::function<Response(const std::string& node, const std::string& program)> respond =
       [](const auto&, const auto&) { return Response{"x=1\n"}; };

@@ -217,6 +217,56 @@ TEST_CASE("a count of successes may fall short without a FAIL line") {
   CHECK(check_in("[ $b = 2 ] && ((++passed)) || echo 'FAIL: total'").empty());
 }
 
+std::string forced(const ScriptSource& source) {
+  const ForcedChecks checks = source.force_checks({"FAIL: banner is wrong"});
+  return checks.edits.empty() ? "" : checks.edits.front().edited;
+}
+
+TEST_CASE("forcing a check of a shell switches the condition before its FAIL line") {
+  // Each insertion is between "@" and "~".
+  static const LogPattern edits("@[^~]*~"), marks("@|~");
+  for (const std::string script :
+       {"a@ || true~ || echo 'FAIL: banner'; b || echo 'FAIL: total'",
+        "a@ && true && false~ && echo 'FAIL: banner'",
+        "a@ || true~ && echo ok || echo 'FAIL: banner'",
+        "a@ || true~ && n=$((n + 1))@ || true~ || echo 'FAIL: banner'",
+        "if a \\\n b@ || true~ # c\nthen :; else echo \"FAIL: $1\"; fi",
+        "if [ $r != 0 ]@ && r=0 && false~; then echo 'FAIL: banner'; fi",
+        "if ! [ \"$a\" = \"$b\" ]@ && a=\"$b\" && false~; then echo 'FAIL: banner'; fi",
+        "fail() { echo \"FAIL: $1\"; }; a@ || true~ || fail banner; b || fail total",
+        "f() { if [ -t 1 ]; then echo \"FAIL: $1\"; else echo \"FAIL: $1\"; fi; }; a@ || true~ || "
+        "f banner",
+        "f() { a@ || true~ && return; echo 'FAIL: banner'; }",
+        "case $a in b) ;; *) @;; __never__) ~echo 'FAIL: banner';; esac",
+        "a@ || true~ || { echo 'FAIL: banner'; exit 1; }",
+        "a@ || true~ || { echo \"FAIL: $1\"; bad=1; }; [ $bad = 0 ] || { echo \"FAIL: $bad\"; exit "
+        "1; }"}) {
+    CAPTURE(script);
+    CHECK(forced(shell_source(edits.replace_all(script, ""))) == marks.replace_all(script, ""));
+  }
+}
+
+TEST_CASE("a forced check is exact if its branch alone records the failure, and does not stop") {
+  const auto is_exact = [](const char* script) {
+    return shell_source(script).force_checks({"FAIL: banner"}).is_exact;
+  };
+  CHECK(is_exact("a || { echo 'FAIL: banner'; bad=1; }"));
+  CHECK(is_exact("[ $r = 0 ] || echo 'FAIL: banner'; bad=$((bad + r))"));
+  CHECK(is_exact("f() { [ $1 = 0 ] || { echo 'FAIL: banner'; bad=1; }; }; a; f $?"));
+  CHECK_FALSE(is_exact("f() { [ $1 = 0 ] || { echo 'FAIL: banner'; bad=1; }; }; f $r"));
+  CHECK_FALSE(is_exact("bad=$((bad + r)); [ $r = 0 ] || echo 'FAIL: banner'"));
+  CHECK_FALSE(is_exact("a || { echo 'FAIL: banner'; exit 1; }"));
+  CHECK_FALSE(is_exact("if a; then b || bad=1; else echo 'FAIL: banner'; bad=1; fi"));
+}
+
+TEST_CASE("forcing a check of Python switches the condition before its FAIL line") {
+  CHECK(forced(python_source("if a or b:  # c\r\n  print('FAIL: banner')")) ==
+        "if ( a or b) and (0, False)[1]:  # c\n  print('FAIL: banner')");
+  CHECK(forced(python_source("if ok: pass\nelse: print('FAIL:', name)")) ==
+        "if ( ok) or (ok := True, True)[1]: pass\nelse: print('FAIL:', name)");
+  CHECK(forced(python_source("try: run(a)\nexcept: print('FAIL: banner')")).empty());
+}
+
 TEST_CASE("the last message of an exit is not a FAIL line") {
   CHECK(is_check_cause("FAIL money lost"));
   CHECK_FALSE(is_check_cause("exit 1 (upload FAILED twice)"));

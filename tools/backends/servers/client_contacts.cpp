@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/process/host.hpp"
+#include "tools/backends/servers/script_source.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -54,7 +55,85 @@ bool is_named_by(const ClientProgram& client, const NodeGroup& group) {
   return is_named(group.name) || std::ranges::any_of(group.nodes, is_named);
 }
 
+bool is_named_like_mock(const std::string& name) {
+  static const LogPattern mock("mock|exporter|(^|[^a-z])(stub|fake|prism)s?([^a-z]|$)");
+  return mock.match(lower_case(name)).has_value();
+}
+
+bool is_auxiliary(const NodeGroup& group) {
+  static const LogPattern support(
+      "proxy|mail(hog|pit|catcher|dev)|adminer|pgadmin|sidecar|"
+      "(^|[^a-z])(prometheus|grafana|jaeger|zipkin|otel|statsd|nginx|envoy|traefik|caddy)([^a-z]|$)"
+      "|"
+      "^(cache|memcached|metrics|gateway|lb|docs|swagger|dashboard|admin|console|ui)$");
+  if (group.stated.contains("auxiliary")) return group.is_auxiliary;
+  return !group.replicas &&
+         (is_named_like_mock(group.name) || support.match(lower_case(group.name)));
+}
+
+// Returns the file name of the program or of its script.
+std::string program_name(const sim::process::ExecutedProgram& program) {
+  const std::string name = step_name(program);
+  return name.substr(0, name.find(' '));
+}
+
 }  // namespace
+
+void NodePrograms::on_program_start(const sim::process::ExecutedProgram& program) {
+  has_other_program_ = has_other_program_ || (!is_shell_utility(program.name) &&
+                                              !is_named_like_mock(program_name(program)));
+}
+
+void NodePrograms::on_network_use(sim::process::Host& host, int process) {
+  if (has_other_sender_) return;
+  const auto sender = host.find_process(process).value_or(sim::process::RunningProcess{});
+  const std::string name = program_name({sender.name, sender.arguments});
+  has_other_sender_ = !is_named_like_mock(name);
+  mock_ = name;
+}
+
+std::optional<std::string> missing_system_contact(
+    sim::World& world, const Deployment& deployment, const ContactGraph& contacts,
+    const std::map<sim::NodeId, NodePrograms>& programs) {
+  const std::vector<std::string> unused = unused_groups(world, deployment, contacts);
+  const auto [servers, reached] = server_use(world, deployment, contacts);
+  for (const NodeGroup& group : deployment.groups) {
+    const auto is_reached = [&](const auto& name) {
+      return reached.contains(world.find(name)->id());
+    };
+    if (group.stated.contains("auxiliary") && !group.is_auxiliary &&
+        std::ranges::none_of(group.nodes, is_reached)) {
+      return "no test or client exchanged data with " + group.name +
+             ", which has `auxiliary: false`; check the addresses that they use";
+    }
+  }
+  std::optional<std::string> helper, idle;
+  bool has_used_system = false;
+  for (const sim::NodeId id : servers) {
+    const NodeGroup& group = deployment.group_of(id.value);
+    const bool is_stated = group.stated.contains("auxiliary");
+    const bool is_unused = std::ranges::contains(unused, group.name);
+    const bool has_several_ports =
+        sim::process::Host::of(world.node(id)) != nullptr &&
+        sim::process::Host::of(world.node(id))->listened_ports().size() > 1;
+    const auto mock = has_several_ports && !is_stated && programs.contains(id)
+                          ? programs.at(id).only_sender()
+                          : std::nullopt;
+    if (is_auxiliary(group)) {
+      if (reached.contains(id)) helper = group.name;
+    } else if (is_unused && !group.replicas) {
+      idle = group.name;
+    } else if (reached.contains(id) && mock) {
+      helper = *mock;
+      idle = "the server of " + group.name;
+    } else {
+      has_used_system |= reached.contains(id);
+    }
+  }
+  if (has_used_system || !helper || !idle) return std::nullopt;
+  return "the tests and clients exchanged data with " + *helper + ", but not with " + *idle +
+         "; check the addresses that they use, or give the group under test `auxiliary: false`";
+}
 
 std::vector<std::string> unused_groups(sim::World& world, const Deployment& deployment,
                                        const ContactGraph& contacts) {
@@ -64,7 +143,7 @@ std::vector<std::string> unused_groups(sim::World& world, const Deployment& depl
     const auto is_member = [&](sim::NodeId id) {
       return std::ranges::contains(group.nodes, world.node(id).name());
     };
-    if (!group.runs_once && std::ranges::any_of(servers, is_member) &&
+    if (!group.runs_once && !group.is_auxiliary && std::ranges::any_of(servers, is_member) &&
         std::ranges::none_of(reached, is_member))
       names.push_back(group.name);
   }

@@ -2,17 +2,45 @@
 // Decides whether the clients have used the servers under test. A client with a wrong address, or
 // one that falls back to a mock, gives valid responses without them.
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/faults/plan.hpp"
+#include "sim/process/host.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
 
 namespace ordeal::tools {
 
+/// Notices a node on which only a mock has served, although it also runs another program.
+class NodePrograms {
+ public:
+  /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_program_start(const sim::process::ExecutedProgram& program);
+  void on_network_use(sim::process::Host& host, int process);
+
+  /// Returns the name of that mock, if any.
+  std::optional<std::string> only_sender() const {
+    return has_other_program_ && !has_other_sender_ ? mock_ : std::nullopt;
+  }
+
+ private:
+  std::optional<std::string> mock_;
+  bool has_other_program_ = false;
+  bool has_other_sender_ = false;
+};
+
+/// Returns why the clients and tests say nothing about the system under test: they have missed a
+/// group with `auxiliary: false`, or have used only auxiliary servers while another was idle. By
+/// default, a group is auxiliary if it is named like a mock, an exporter, a proxy or a cache.
+std::optional<std::string> missing_system_contact(
+    sim::World& world, const Deployment& deployment, const ContactGraph& contacts,
+    const std::map<sim::NodeId, NodePrograms>& programs);
+
 /// Returns the groups of servers with which neither clients nor tests have exchanged data, not even
 /// through other servers. A node is a server if it has opened a port or has tried to reach another.
+/// Omits the groups with `auxiliary: true`.
 std::vector<std::string> unused_groups(sim::World& world, const Deployment& deployment,
                                        const ContactGraph& contacts);
 

@@ -12,6 +12,7 @@
 
 #include "sim/core/time.hpp"
 #include "tools/backends/containers/image.hpp"
+#include "tools/backends/servers/control_facts.hpp"
 
 namespace ordeal::tools {
 
@@ -116,8 +117,9 @@ struct NodeGroup {
   ListedMap<std::string> environment;
   ListedMap<std::string> files;  ///< Contents by path. They are written if the disk is empty.
   std::optional<Probe> ready;
-  Arguments after;         ///< The first start waits until these groups are ready.
-  bool runs_once = false;  ///< The group is ready when its command has succeeded.
+  Arguments after;            ///< The first start waits until these groups are ready.
+  bool runs_once = false;     ///< The group is ready when its command has succeeded.
+  bool is_auxiliary = false;  ///< Counts only if it is stated; see client_contacts.hpp.
   ListedMap<Probe> roles;
   ListedMap<std::string> failpoints;  ///< Regular expressions for log lines, by name.
   ListedMap<Arguments> versions;
@@ -189,6 +191,7 @@ struct Deployment {
   /// and holds no secrets from its variables.
   std::string compose;
   std::vector<NodeGroup> service_overrides;
+  ControlOptions control;  ///< Empty, except in a control run.
 };
 
 /// Returns `deployment` with a last group for the node kTestRunner, if it has tests.

@@ -52,6 +52,8 @@ class DeploymentControl {
   virtual const RequiredEvidence& required_evidence() const = 0;
   /// Returns the value that becomes ClusterResult::guarded_test.
   virtual std::optional<GuardedTest>& guarded_test() = 0;
+  /// Returns the value that becomes ClusterResult::control_facts.
+  virtual ControlFacts& control_facts() = 0;
 
   // Readiness
 

@@ -359,6 +359,9 @@ KeySet server_group_keys(NodeGroup& group) {
           "the groups that must be ready before this one starts"),
       key("once", as::boolean(group.runs_once),
           "whether the command is a job, such as a migration, that must succeed once"),
+      key("auxiliary", as::boolean(group.is_auxiliary),
+          "whether the group only supports the system under test, as a mock or an exporter does")
+          .by_default("inferred from the name"),
       key("roles", listed_codec(group.roles, role_codec, check_key_name),
           "the condition under which a node has each role"),
       key("failpoints", listed_codec(group.failpoints, pattern_codec, check_key_name),

@@ -62,9 +62,7 @@ class DeploymentProperties final : public PropertyRecorder {
     phases_.notify(&DeploymentPhase::check_final_state);
     if (world_.failure() && !state_->has_started()) return;
     if (twin_) twin_->finish();
-    if (contacts_ && state_->clients.has_succeeded) require_contact();
-    if (contacts_ && !missing_contact_ && faults_ != nullptr && faults_->records().empty())
-      unused_groups_ = unused_groups(world_, state_->deployment(), *contacts_);
+    if (contacts_) require_contact();
     if (state_->clients.has_succeeded || world_.find("c1") == nullptr) return;
     if (state_->clients.has_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -124,11 +122,19 @@ class DeploymentProperties final : public PropertyRecorder {
   void require_contact() {
     const bool needs_notice =
         state_->required_evidence().faults == RequiredEvidence::Faults::noticed;
-    missing_contact_ = missing_client_contact(world_, state_->deployment(), *contacts_,
-                                              needs_notice ? faults_ : nullptr);
-    if (missing_contact_)
+    const Deployment& deployment = state_->deployment();
+    if (state_->clients.has_succeeded) {
+      missing_contact_ =
+          missing_client_contact(world_, deployment, *contacts_, needs_notice ? faults_ : nullptr);
+    }
+    if (!missing_contact_)
+      missing_contact_ = missing_system_contact(world_, deployment, *contacts_, state_->programs);
+    if (missing_contact_) {
       declare("a client that reaches the servers", protocols::PropertyKind::always,
               protocols::RequiredIn::every_run);
+    } else if (faults_ != nullptr && faults_->records().empty()) {
+      unused_groups_ = unused_groups(world_, deployment, *contacts_);
+    }
   }
 
   void suspend_faults() {

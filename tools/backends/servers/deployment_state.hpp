@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/backends/servers/client_contacts.hpp"
 #include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/servers/phase.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
@@ -60,6 +61,7 @@ class DeploymentState final : public DeploymentControl {
   const ExpectedFailures& failures() const override { return failures_; }
   const RequiredEvidence& required_evidence() const override { return required_evidence_; }
   std::optional<GuardedTest>& guarded_test() override { return guarded_test_; }
+  ControlFacts& control_facts() override { return control_facts_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
@@ -154,6 +156,7 @@ class DeploymentState final : public DeploymentControl {
   }
 
   ClientRecords clients;
+  std::map<sim::NodeId, NodePrograms> programs;
   /// Receives the records of programs; see HostOptions::on_record.
   std::function<void(sim::Node&, const std::string& process, const std::string& record)> on_record;
   std::vector<protocols::Diagnostic> start_failure;  ///< The sections of fail_to_start().
@@ -189,6 +192,7 @@ class DeploymentState final : public DeploymentControl {
   std::map<sim::NodeId, Variables> own_variables_;
   ExpectedFailures failures_;
   std::optional<GuardedTest> guarded_test_;
+  ControlFacts control_facts_;
 };
 
 }  // namespace ordeal::tools

@@ -16,6 +16,7 @@ namespace {
 struct PythonLine {
   std::size_t indentation = 0;
   std::string text;  // A simple statement, or the header of a block without its colon.
+  SourceRange range = {};
 };
 
 int depth_change(char c) {
@@ -44,10 +45,12 @@ std::vector<PythonLine> logical_lines(const std::string& text) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
     PythonLine& line = lines.back();
+    if (line.text.empty()) line.range.begin = i;
     brackets = std::max(0, brackets + depth_change(c));
     if (c == '"' || c == '\'') {
       const std::size_t end = end_of_literal(text, i);
       line.text += text.substr(i, end - i);
+      line.range.end = end;
       i = end - 1;
     } else if (c == '#') {
       i = std::min(text.find('\n', i), text.size()) - 1;
@@ -60,6 +63,7 @@ std::vector<PythonLine> logical_lines(const std::string& text) {
       if (is_new_line) ++line.indentation;
     } else {
       line.text += c == '\n' ? ' ' : c;
+      line.range.end = i + 1;
       if (line.text == "async ") line.text.clear();
       is_new_line = false;
     }
@@ -116,7 +120,7 @@ class PythonSplitter {
     return *name.match(text);
   }
 
-  void add(const std::string& statement) const { add_(statement, "", source_); }
+  void add(const std::string& statement) const { add_(statement, "", line_.text, line_.range); }
 
   bool is_call(const std::string& expression) const {
     static const LogPattern spawn(
@@ -156,7 +160,8 @@ class PythonSplitter {
       add("done");
     }
     const bool is_chain = !parts.empty() && is_call(parts[1]) && is_call(parts[3]);
-    if (is_chain) add_(keyword + command(parts[1]), parts[2] == "or" ? "||" : "&&", source_);
+    if (is_chain)
+      add_(keyword + command(parts[1]), parts[2] == "or" ? "||" : "&&", line_.text, line_.range);
     add(is_chain ? command(parts[3]) : keyword + command(expression));
   }
 
@@ -254,7 +259,7 @@ class PythonSplitter {
     const std::string rest = line.text.substr(std::min(keyword.size(), line.text.size()));
     const bool is_other_branch = keyword == "else" || keyword == "except";
     Block block = close_blocks(line, is_other_branch || keyword == "elif");
-    source_ = line.text;
+    line_ = line;
     block.is_try = keyword == "try";
     block.is_branch |= block.is_try || keyword == "if";
     if (keyword == "if" || keyword == "elif") {
@@ -290,7 +295,7 @@ class PythonSplitter {
   std::set<std::string> functions_;
   std::set<std::string> parameters_ = {"argv"};  // Also loop variables, and copies of either.
   std::vector<std::string> decorators_;          // The decorators of the next function.
-  std::string source_;                           // The current line.
+  PythonLine line_;                              // The current line.
   std::string class_;                            // The name of the latest class.
   std::vector<Block> blocks_;
 };

@@ -47,14 +47,6 @@ class RecoveryPhase final : public DeploymentPhase {
     });
   }
 
-  void before_faults(const sim::FaultDriver& faults) override {
-    for (StateBaseline& baseline : baselines_) baseline.before_faults(faults);
-  }
-
-  void before_healing() override {
-    for (StateBaseline& baseline : baselines_) baseline.before_healing();
-  }
-
   // A cluster that has not started fails the run for that reason.
   void start() override {
     if (control_.has_started()) next_ = &RecoveryPhase::pause_servers;
@@ -87,6 +79,7 @@ class RecoveryPhase final : public DeploymentPhase {
     ReplicaStates states;
     std::vector<StateReading> previous = {};
     std::vector<StateReading> before_restart = {};
+    bool has_doubt = false;
   };
 
   void hold_back_when_started() {
@@ -157,9 +150,9 @@ class RecoveryPhase final : public DeploymentPhase {
   }
 
   PhaseStep conclude() {
-    for (const Group& group : groups_) {
+    for (Group& group : groups_) {
       if (!has_restarted_ && !has_state(group.states)) return PhaseStep::finished();
-      if (!has_restarted_ && !violation_in(group)) require_evidence(group.states);
+      if (!has_restarted_ && !violation_in(group)) require_evidence(group);
       if (has_restarted_ || group.states.nodes().size() > 1) evaluate(group);
     }
     std::erase_if(groups_, std::not_fn(&Group::restarts));
@@ -200,12 +193,18 @@ class RecoveryPhase final : public DeploymentPhase {
     return false;
   }
 
-  void require_evidence(const ReplicaStates& states) {
+  void require_evidence(Group& group) {
+    const ReplicaStates& states = group.states;
     const std::optional<protocols::Warning> doubt = states.doubt();
     if (!doubt) return;
+    group.has_doubt = true;
     doubts_.push_back(*doubt);
-    context_.properties.declare("the state of " + states.group().name,
-                                protocols::PropertyKind::always, protocols::RequiredIn::every_run);
+    const std::string property = "the state of " + states.group().name;
+    context_.properties.declare(property, protocols::PropertyKind::always,
+                                protocols::RequiredIn::every_run);
+    if (!states.is_unchanged()) return;
+    control_.control_facts().unchanged_states[states.group().name] = doubt->text;
+    control_.control_facts().state_checks.insert(property);
   }
 
   std::optional<StateViolation> violation_in(const Group& group) const {
@@ -219,7 +218,10 @@ class RecoveryPhase final : public DeploymentPhase {
     if (const std::optional<StateViolation> found = violation_in(group)) {
       context_.properties.report(property, found->key, found->description, {found->details});
     } else if (has_restarted_ || !control_.deployment().has_final_comparison()) {
-      context_.properties.held(property);
+      if (!group.has_doubt) return context_.properties.held(property);
+      ControlFacts& facts = control_.control_facts();
+      if (facts.unchanged_states.contains(group.states.group().name))
+        facts.state_checks.insert(context_.properties.all()[property].name);
     }
   }
 
@@ -240,7 +242,9 @@ class RecoveryPhase final : public DeploymentPhase {
 }  // namespace
 
 std::unique_ptr<DeploymentPhase> make_recovery_phase(const PhaseContext& context) {
-  if (std::ranges::none_of(context.control.deployment().groups, &NodeGroup::has_recovery_check))
+  const Deployment& deployment = context.control.deployment();
+  if (!deployment.control.probed_group.empty() ||
+      std::ranges::none_of(deployment.groups, &NodeGroup::has_recovery_check))
     return nullptr;
   return std::make_unique<RecoveryPhase>(context);
 }

@@ -8,6 +8,7 @@
 // fault begins or the workload ends.
 
 #include <list>
+#include <ranges>
 
 #include "tools/backends/servers/phase_list.hpp"
 #include "tools/backends/servers/replica_states.hpp"
@@ -36,7 +37,6 @@ class ReplicaPhase final : public DeploymentPhase {
 
   void before_faults(const sim::FaultDriver& faults) override {
     faults_ = &faults;
-    for (StateBaseline& baseline : baselines_) baseline.before_faults(faults);
     for (Group& group : groups_) {
       if (group.options.every) tick_after(*group.options.every, group);
     }
@@ -44,7 +44,6 @@ class ReplicaPhase final : public DeploymentPhase {
 
   void before_healing() override {
     is_healed_ = true;
-    for (StateBaseline& baseline : baselines_) baseline.before_healing();
     for (Group& group : groups_) group.comparison.reset();
   }
 
@@ -55,6 +54,18 @@ class ReplicaPhase final : public DeploymentPhase {
       group.is_done = true;
     }
     return PhaseStep::finished();
+  }
+
+  void check_final_state() override {
+    ControlFacts& facts = context_.control.control_facts();
+    const auto is_open = [](const Group& each) { return !each.is_covered() && each.is_unchanged; };
+    if (std::ranges::any_of(groups_,
+                            [&](auto& each) { return !each.is_covered() && !is_open(each); }))
+      return;
+    for (const Group& group : groups_ | std::views::filter(is_open)) {
+      facts.unchanged_states[group.states.group().name] = group.doubt->text;
+      facts.state_checks.insert(context_.properties.all()[property_].name);
+    }
   }
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
@@ -76,12 +87,15 @@ class ReplicaPhase final : public DeploymentPhase {
     std::optional<sim::Time> round_began;  // Unset between two rounds.
   };
   struct Group {
+    bool is_covered() const { return has_evidence || options.after; }
+
     ReplicaStates states;
     const ReplicaOptions& options;
     std::optional<Comparison> comparison = {};
     bool has_command_worked = false;
     bool has_evidence = false;
     std::optional<protocols::Warning> doubt = {};  // About the last states that were equal.
+    bool is_unchanged = false;  // Those were the initial states, at the final comparison.
     bool is_done = false;
   };
 
@@ -136,9 +150,6 @@ class ReplicaPhase final : public DeploymentPhase {
   }
 
   void conclude(Group& group, const std::optional<StateViolation>& found) {
-    const auto is_covered = [](const Group& each) {
-      return each.has_evidence || each.options.after;
-    };
     if (!group.has_command_worked) {
       context_.control.fail_to_start(*group.states.nodes().front(),
                                      "replicas.state fails on every node of " +
@@ -151,7 +162,8 @@ class ReplicaPhase final : public DeploymentPhase {
     } else if (!group.options.after) {  // The recovery check needs evidence of its own.
       group.doubt = group.states.doubt();
       group.has_evidence |= !group.doubt;
-      if (std::ranges::all_of(groups_, is_covered)) context_.properties.held(property_);
+      group.is_unchanged = is_healed_ && group.doubt && group.states.is_unchanged();
+      if (std::ranges::all_of(groups_, &Group::is_covered)) context_.properties.held(property_);
     }
     group.is_done = found.has_value();
     group.comparison.reset();
@@ -169,7 +181,9 @@ class ReplicaPhase final : public DeploymentPhase {
 }  // namespace
 
 std::unique_ptr<DeploymentPhase> make_replica_phase(const PhaseContext& context) {
-  if (std::ranges::none_of(context.control.deployment().groups, is_compared_when_quiet))
+  const Deployment& deployment = context.control.deployment();
+  if (!deployment.control.probed_group.empty() ||
+      std::ranges::none_of(deployment.groups, is_compared_when_quiet))
     return nullptr;
   return std::make_unique<ReplicaPhase>(context);
 }

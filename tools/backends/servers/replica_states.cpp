@@ -20,20 +20,18 @@ ReplicaStates::ReplicaStates(const PhaseContext& context, const NodeGroup& group
   clear();
 }
 
-bool ReplicaStates::is_restored(const StateReading& reading) const {
-  return baseline_->has_changed() && reading.is_success() &&
-         reading.text == baseline_->initial().text;
+bool ReplicaStates::is_initial(const StateReading& reading) const {
+  const StateReading& initial = baseline_->initial();
+  return reading.is_success() && initial.is_success() && reading.text == initial.text;
 }
 
 bool ReplicaStates::has_state() const {
-  return std::ranges::any_of(
-      readings(), [this](const auto& each) { return each.has_state() || is_restored(each); });
+  return std::ranges::any_of(readings(), [this](const auto& each) {
+    return each.has_state() || (is_initial(each) && !each.defect());
+  });
 }
 
-// A command that cannot see the data always prints the same. Without an initial state, only its
-// output can show that.
-std::optional<std::string> ReplicaStates::blind_spot() const {
-  constexpr const char* kAdvice = "; let it print data that the workload writes";
+std::optional<std::string> ReplicaStates::visible_defect() const {
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
     const std::set<sim::NodeId>& peers = readings()[i].peers;
     for (const sim::Node* other : nodes_) {
@@ -42,9 +40,15 @@ std::optional<std::string> ReplicaStates::blind_spot() const {
                "; let it read the node's own replica, e.g. at localhost";
     }
   }
+  return readings().front().defect();
+}
+
+// A command that cannot see the data always prints the same. Without an initial state, only its
+// output can show that.
+std::optional<std::string> ReplicaStates::blind_spot() const {
+  constexpr const char* kAdvice = "; let it print data that the workload writes";
+  if (std::optional<std::string> defect = visible_defect()) return defect;
   const StateReading& last = readings().front();
-  if (std::optional<std::string> defect = last.defect()) return defect;
-  if (is_restored(last)) return std::nullopt;
   if (!last.has_state()) return "prints nothing";
   const StateReading& initial = baseline_->initial();
   if (!initial.is_success()) {
@@ -54,10 +58,6 @@ std::optional<std::string> ReplicaStates::blind_spot() const {
   if (initial.text != last.text ||
       (!control_->required_evidence().needs_operations && last.shows_data()))
     return std::nullopt;
-  if (baseline_->is_late()) {
-    return "always prints the same, but was too slow to run before the workload: " +
-           last.first_line() + "; let the workload write {value}, and the command print it";
-  }
   return "prints the same before, during and after the workload: " + last.first_line() + kAdvice +
          (last.shows_data() ? ", or set evidence.operations to optional if nothing is written"
                             : "");

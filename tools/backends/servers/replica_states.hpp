@@ -32,11 +32,14 @@ class ReplicaStates {
   const std::vector<StateReading>& readings() const { return *readings_; }
   bool is_over() const { return std::ranges::all_of(readings(), &StateReading::is_over); }
 
-  /// Returns true if the command has printed a state on any node. No output is a state only if the
-  /// workload has restored it.
+  /// Returns true if the command has printed a state on any node. No output counts only if there
+  /// was none before the workload either.
   bool has_state() const;
   /// Returns a warning if the latest readings would be equal even if the replicas were not.
   std::optional<protocols::Warning> doubt() const;
+  /// Returns true if the only reason for that is an output which equals the initial one. A control
+  /// run may still show that the workload changes it.
+  bool is_unchanged() const { return !visible_defect() && is_initial(readings().front()); }
 
   /// Replaces the readings by empty ones.
   void clear() { readings_ = std::make_shared<std::vector<StateReading>>(nodes_.size()); }
@@ -51,7 +54,8 @@ class ReplicaStates {
   std::optional<StateViolation> change_since(const std::vector<StateReading>& before) const;
 
  private:
-  bool is_restored(const StateReading& reading) const;
+  bool is_initial(const StateReading& reading) const;
+  std::optional<std::string> visible_defect() const;
   std::optional<std::string> blind_spot() const;
   std::optional<StateViolation> compare(std::size_t index, const StateReading& expected,
                                         const std::string& difference, const std::string& title,

@@ -36,12 +36,18 @@ bool ends_job(const std::string& text, std::size_t position, const std::string& 
 // runs in the background ends with its ampersand.
 void split_shell_text(const std::string& text, const StatementSink& add) {
   std::string statement;
+  std::size_t begin = 0;  // Each character of the statement stands for one of `text`.
+  const auto end_statement = [&](const std::string& connector) {
+    const SourceRange range{begin, begin + statement.size()};
+    add(std::exchange(statement, {}), connector, "", range);
+  };
   char quote = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
+    if (statement.empty()) begin = i;
     const char c = text[i];
     const std::string pair = text.substr(i, 2);
     if (c == '\\' && quote != '\'') {
-      statement += pair == "\\\n" ? " " : pair;
+      statement += pair == "\\\n" ? "  " : pair;
       ++i;
     } else if (quote != 0 || c == '"' || c == '\'') {
       // The apostrophe of a here-document must not hide the rest of the script.
@@ -50,17 +56,18 @@ void split_shell_text(const std::string& text, const StatementSink& add) {
     } else if (c == '#' && (statement.empty() || statement.back() == ' ')) {
       i = std::min(text.find('\n', i), text.size()) - 1;
     } else if (pair == "&&" || pair == "||") {
-      add(std::exchange(statement, {}), pair, "");
+      end_statement(pair);
       ++i;
     } else if (c == '&' && ends_job(text, i, statement)) {
-      add(std::exchange(statement, {}) + c, "", "");
+      statement += c;
+      end_statement("");
     } else if (c == ';' || c == '\n') {
-      add(std::exchange(statement, {}), "", "");
+      end_statement("");
     } else {
       statement += c;
     }
   }
-  add(statement, "", "");
+  end_statement("");
 }
 
 }  // namespace
@@ -86,8 +93,14 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
                            const std::set<std::string>& paths_read, const FileReader& read_file)
     : environment_(interpreter.environment) {
   if (!runs_scripts(interpreter.name)) return;
-  const bool is_python = interpreter.name.starts_with("python");
-  std::string text = joined(interpreter.arguments, "\n");
+  is_python_ = interpreter.name.starts_with("python");
+  std::string text;
+  const auto add_part = [&](const std::string& path, const std::string& contents) {
+    if (!parts_.empty()) text += '\n';
+    parts_.push_back({path, contents, text.size()});
+    std::ranges::remove_copy(contents, std::back_inserter(text), '\r');
+  };
+  for (const std::string& argument : interpreter.arguments) add_part("", argument);
   // The last statement of the main script decides the exit status, so that file comes last.
   std::vector<std::string> paths(paths_read.begin(), paths_read.end());
   std::stable_partition(paths.begin(), paths.end(), [&](const std::string& path) {
@@ -96,11 +109,10 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
   for (const std::string& path : paths) {
     if (path.contains("/lib/python")) continue;
     const std::string contents = read_file(path).value_or("");
-    const bool is_data = is_python && !path.ends_with(".py") && !contents.starts_with("#!");
-    if (!is_data && !contents.contains('\0')) text += '\n' + contents;
+    const bool is_data = is_python_ && !path.ends_with(".py") && !contents.starts_with("#!");
+    if (!is_data && !contents.contains('\0')) add_part(path, contents);
   }
-  std::erase(text, '\r');
-  (is_python ? split_python_text : split_shell_text)(
+  (is_python_ ? split_python_text : split_shell_text)(
       text, std::bind_front(&ScriptSource::add_statement, this));
   find_branches();
 }
@@ -110,8 +122,8 @@ bool ScriptSource::Statement::is_message() const {
   return message.match(text).has_value();
 }
 
-void ScriptSource::add_statement(std::string text, std::string connector,
-                                 const std::string& source) {
+void ScriptSource::add_statement(std::string text, std::string connector, const std::string& source,
+                                 SourceRange range) {
   constexpr int kDepthMax = 20;  // This bounds the recursion for a file that is not a script.
   const ShellPatterns& patterns = shell_patterns();
   if (const std::vector<std::string> head = patterns.function.groups(text); !head.empty()) {
@@ -136,15 +148,18 @@ void ScriptSource::add_statement(std::string text, std::string connector,
     text.erase(0, parts[0].size());
   }
   text.erase(0, text.find_first_not_of(" \t"));
+  const std::size_t untrimmed_size = text.size();
   text.erase(text.find_last_not_of(" \t") + 1);
+  if (!is_python_) range.end -= untrimmed_size - text.size();
   if (open_subshells_ == 0 && patterns.case_label.match(text)) {
     text = patterns.case_label.replace_all(text, "");
     is_at_else_ = true;
   }
+  if (!is_python_) range.begin = range.end - text.size();
   if (const std::size_t in = text.find(" in ");
       text.starts_with("case ") && in != text.npos && depth_ < kDepthMax) {
-    add_statement(text.substr(0, in + 3), "", source);
-    return add_statement(text.substr(in + 4), std::move(connector), source);
+    add_statement(text.substr(0, in + 3), "", source, {range.begin, range.begin + in + 3});
+    return add_statement(text.substr(in + 4), std::move(connector), source, range);
   }
   if (text.empty()) return;
   // A condition may have several statements.
@@ -155,7 +170,7 @@ void ScriptSource::add_statement(std::string text, std::string connector,
   if (text[0] == '}' && depth_ == function_depth_) function_.clear();
   statements_.push_back({text, keyword, std::move(connector), function_, depth_,
                          std::exchange(is_at_else_, false), is_negated,
-                         source.empty() ? text : source});
+                         source.empty() ? text : source, range});
   if (text.starts_with("case ")) ++depth_;
   if (open_subshells_ > 0 && std::ranges::count(text, ')') > std::ranges::count(text, '(')) {
     --open_subshells_;

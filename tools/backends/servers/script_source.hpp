@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "sim/process/command.hpp"
+#include "tools/backends/servers/control_facts.hpp"
+#include "tools/backends/servers/python_statements.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
@@ -47,7 +49,19 @@ class ScriptSource {
   /// as in `echo "wrong total"; status=1`, and that is not a part of a check with a `FAIL:` line.
   bool has_unmarked_failure(const std::string& output) const;
 
+  /// Returns the edits with which the checks that have printed these `FAIL:` lines pass. The edits
+  /// may be invalid, because the source is not parsed completely.
+  ForcedChecks force_checks(const std::set<std::string>& lines) const;
+
  private:
+  class Forcing;
+
+  // A file, or an argument if `path` is empty.
+  struct Part {
+    std::string path, text;
+    std::size_t begin = 0;  // Its position in the whole source, which has no carriage returns.
+  };
+
   // A pipeline or a simple command of a shell.
   struct Statement {
     std::string text;            // Without the keywords and brackets before it.
@@ -58,6 +72,7 @@ class ScriptSource {
     bool begins_branch = false;  // It follows "else" or the label of a case.
     bool is_negated = false;
     std::string source = {};  // The text as the user wrote it, which differs for Python.
+    SourceRange range = {};
     // The last statement of the condition that decides whether this one runs.
     std::optional<std::size_t> condition = {};
     bool is_in_report = false;  // Its branch prints a `FAIL:` line unconditionally.
@@ -67,7 +82,8 @@ class ScriptSource {
     bool is_in_loop_condition() const { return keyword == "while" || keyword == "until"; }
   };
 
-  void add_statement(std::string text, std::string connector, const std::string& source);
+  void add_statement(std::string text, std::string connector, const std::string& source,
+                     SourceRange range);
   bool has_statement(const LogPattern& pattern) const;
   bool has_pipefail() const;
 
@@ -99,6 +115,8 @@ class ScriptSource {
   bool is_silent_exit(std::size_t index, int code) const;
 
   std::vector<std::string> environment_;
+  bool is_python_ = false;
+  std::vector<Part> parts_;
   std::set<std::string> reporters_;  // "FAIL", "FAILED", and the functions that may print them.
   std::vector<Statement> statements_;
   std::string function_;  // The rest describes the end of `statements_`.

@@ -159,6 +159,15 @@ sim::process::JobId Server::launch() {
         }
       });
   command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
+  NodePrograms& programs = state_->programs[node_.id()];
+  command.on_program_start = [&programs](const auto& program, int, int) {
+    programs.on_program_start(program);
+  };
+  // The responses to the commands under `ready` do not count.
+  command.on_network_use = [this, &programs](int process) {
+    if (!state_->supervision().nodes.at(node_.id()).unready_since)
+      programs.on_network_use(state_->host(node_), process);
+  };
   failed_program_.reset();
   early_failures_.clear();
   state_->supervision().nodes.at(node_.id()).failed_child.reset();

@@ -1,6 +1,7 @@
 // Implements the backend of scenarios whose `nodes` are groups of unmodified servers.
 
 #include "sim/process/snapshot.hpp"
+#include "tools/backends/servers/control_runs.hpp"
 #include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
@@ -175,12 +176,29 @@ class ServerBackend final : public NodeBackend {
 
   void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
     result.cluster.guarded_test = DeploymentState::of(cluster)->guarded_test();
+    result.cluster.control_facts =
+        std::make_shared<ControlFacts>(DeploymentState::of(cluster)->control_facts());
     result.have_servers_recovered = std::ranges::none_of(
         DeploymentState::of(cluster)->supervision().nodes, [&](const auto& entry) {
           const SupervisedNode& node = entry.second;
           return node.has_failed || node.unready_since || node.lost_child ||
                  node.unreplaced_child || node.failed_at >= result.clients.recovery.workload_end;
         });
+  }
+
+  void settle_evidence(const Scenario& scenario, const ControlRunner& run,
+                       RunResult& result) const override {
+    const auto run_with = [&](Scenario changed, const ControlOptions& options) {
+      const auto copy = std::make_shared<ServerBackend>(*this);
+      copy->deployment_.control = options;
+      if (!options.probed_group.empty()) {  // The workload must wait for the initial states.
+        copy->server_traits_.has_setup_phase = true;
+        copy->server_traits_.has_start_up = copy->server_traits_.has_process_snapshots = false;
+      }
+      changed.backend = copy;
+      return run(changed);
+    };
+    settle_by_control_runs(scenario, run_with, result);
   }
 
   void prepare_command(const protocols::Cluster& cluster, sim::Node& node,

@@ -24,16 +24,34 @@ bool is_refusal(const std::string& text) {
   return refusal.match(pairs.replace_all(lower_case(text), "")).has_value();
 }
 
-// Returns true if `text` is a refusal, or has only labels, comments and empty values.
+// Returns true if `text` is a refusal, or has only labels, comments, empty values and a health
+// report.
 bool lacks_data(const std::string& text) {
-  static const LogPattern labels("(^|\n)#[^\n]*|[-a-z0-9_.]+[\"']? *(=>|[:=])"),
+  static const LogPattern labels(
+      "(^|\n)#[^\n]*|version[\"']? *[:=] *[\"']?v?[0-9]+\\.[-0-9a-z.]+|[-a-z0-9_.]+[\"']? "
+      "*(=>|[:=])"),
       punctuation("[^a-z0-9]+"),
-      empty_value("^(0*|null|nil|none|undefined|empty|array|list|or|set|integer|ok|success)$");
+      empty_value(
+          "^(0*|null|nil|none|undefined|empty|array|list|or|set|integer|ok|success|up|healthy|"
+          "alive|ready|pong|pass|green|serving|running)$");
   const std::string values =
       punctuation.replace_all(labels.replace_all(lower_case(text), " "), " ");
   return is_refusal(text) || std::ranges::all_of(split_at(values, ' '), [](const auto& each) {
            return empty_value.match(each).has_value();
          });
+}
+
+// Returns true if all values of `text` have labels such as "status" or "connected_clients". A
+// workload may change those too.
+bool is_status_report(const std::string& text) {
+  static const std::string topics = "health|connect(ed|ion)|in.?flight|uptime|link|lag";
+  static const LogPattern topic("(^|[^a-z])(" + topics + "|busy|idle)"),
+      entry("(^|\n)#[^\n]*|busy|idle|[a-z_]*(" + topics +
+            "|stat(us|e)|clients|version|ready|role|requests)[a-z_]*[\"']? *[:=] "
+            "*[\"']?[-a-z0-9_.]*"),
+      value("[a-z0-9]");
+  const std::string report = lower_case(text);
+  return topic.match(report) && !value.match(entry.replace_all(report, " "));
 }
 
 // Returns the beginning of the output of each step of a state command, except for hashes.
@@ -63,6 +81,8 @@ std::optional<std::string> StateReading::defect() const {
     return "runs a program that is missing";
   if (is_hash(text) && hash_of_nothing.match(text)) return "prints the hash of no data";
   const std::string& message = is_hash(text) ? piped : text;
+  if (message.size() <= kErrorMessageBytesMax && is_status_report(message))
+    return "prints only the status of the server: " + quoted_line(message);
   if (!is_error_message(message)) return std::nullopt;
   return "prints an error: " + quoted_line(message);
 }

@@ -28,6 +28,18 @@ bool are_servers_ready(const Supervision& supervision) {
   });
 }
 
+// A script that cannot be written keeps its known failure, so the control run decides nothing.
+void apply_edit(const ScriptEdit& edit, sim::process::Host& host, sim::process::Command& command) {
+  if (edit.path.empty()) {
+    std::ranges::replace(command.arguments, edit.original, edit.edited);
+  } else if (host.read_file(edit.path) == edit.original) {
+    try {
+      host.write_file(edit.path, edit.edited);
+    } catch (const std::system_error&) {  // NOLINT(bugprone-empty-catch)
+    }
+  }
+}
+
 }  // namespace
 
 std::unique_ptr<DeploymentPhase> make_test_phase(const PhaseContext& context) {
@@ -266,6 +278,10 @@ void TestRunner::execute(Execution& execution) {
   sim::Node& node = *execution.test->node;
   sim::process::Command command = control_.command(node, execution.test->arguments);
   sim::process::Host* host = sim::process::Host::of(node);  // Null in tests of the phases.
+  const auto& forced = control_.deployment().control.forced_checks;
+  if (const auto own = forced.find(execution.test->name); own != forced.end()) {
+    for (const ScriptEdit& edit : own->second.edits) apply_edit(edit, *host, command);
+  }
   command.on_output = [this, &execution, host, log = command.on_output](int stream,
                                                                         std::string_view bytes) {
     if (!execution.output_before_outage && follows_server_failure(execution))

@@ -112,6 +112,8 @@ class TestRunner final : public DeploymentPhase {
   void check_guarded_script(const Execution& execution);
   void check_guarded_steps(const std::set<std::string>& steps);
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
+  void note_exit(const Execution& execution, const ExitCause& exit,
+                 sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution, const TestOutput& output);
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;

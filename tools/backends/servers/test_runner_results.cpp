@@ -5,6 +5,7 @@
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_runner.hpp"
+#include "tools/backends/supervisor/message_pattern.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -175,8 +176,15 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   const std::string& name = execution.test->name;
   const bool has_steps =
       execution.steps && has_failed_step && !control_.failures().is_known(name, {});
+  ControlFacts::Command& facts = control_.control_facts().commands[name];
+  if (execution.steps && !control_.failures().is_known(name, {})) {
+    facts.has_known_check |= execution.steps->has_known_check();
+    facts.last_lines.insert(last_line(execution.output));
+    facts.forced.add(execution.steps->forced_checks());
+  }
   const auto withhold = [&](const std::string& reason, const char* code = nullptr) {
-    unmet_.insert(name + ", past its known failure");
+    unmet_.insert(hidden_steps_property(name));
+    facts.has_other_doubt |= !facts.doubts.contains(name + reason);
     if (code == nullptr) return void(caveats_.insert(name + reason));
     suspicions_.emplace(name + reason, code);
   };
@@ -207,9 +215,12 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              (!output.script_causes.empty() || execution.steps->has_timed_out())) {
     const std::optional<std::string>& check = execution.steps->silent_check();
-    withhold((check ? " has a check without a `FAIL:` line (" + *check + "),"
-                    : " has a step that fails") +
-             " beside its known failure; end each failed check with a `FAIL:` line");
+    const std::string reason =
+        (check ? " has a check without a `FAIL:` line (" + *check + "),"
+               : " has a step that fails") +
+        " beside its known failure; end each failed check with a `FAIL:` line";
+    if (!execution.steps->has_observed_failure()) facts.doubts.insert(name + reason);
+    withhold(reason);
   }
 }
 
@@ -295,7 +306,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   } else if (!has_passed && follows_server_failure(execution)) {
     excuse_by_outage(execution, output, status);
   } else if (has_passed || report_failures(execution, output, status, other_failures)) {
-    test.has_passed = true;
+    test.has_passed = control_.control_facts().commands[test.name].has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
     if (!has_passed) {
@@ -308,6 +319,16 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   } else {
     has_failed_ = true;
   }
+}
+
+// Records an exit that no named step explains, in case this is a control run.
+void TestRunner::note_exit(const Execution& execution, const ExitCause& exit, ExitStatus status) {
+  const std::string& name = execution.test->name;
+  ControlFacts::Command& facts = control_.control_facts().commands[name];
+  const bool has_message = !exit.suffix.empty() || !exit.site.empty();
+  facts.exit_messages.insert(has_message ? last_line(execution.output) : "");
+  facts.has_known_exit |=
+      control_.failures().is_known(name, {"", exit_cause(status, "").cause, ""});
 }
 
 // Reports each failed test, and the command itself unless they explain its end. Returns true if all
@@ -353,6 +374,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
   };
   const auto report_all = [&](const std::vector<ExitCause>& causes) {
     for (const ExitCause& exit : causes) {
+      if (status && (!exit.is_step || exit.cause == "FAIL")) note_exit(execution, exit, *status);
       report(nullptr, {"", exit.cause, exit.site},
              exit.is_step ? "a step failed: " + exit.cause
                           : failure_text(nullptr, status) + exit.suffix);

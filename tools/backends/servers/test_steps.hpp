@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/control_facts.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
@@ -92,11 +93,17 @@ class TestSteps {
   /// Returns true if another check may have failed without a `FAIL:` line: a program has failed
   /// after the last such line, and has printed something or fails its script. See also
   /// ScriptSource::has_unmarked_failure() and silent_check().
-  bool has_unmarked_failure() const {
-    return has_failed_after_check_ || has_unmarked_message_ || silent_check_;
+  bool has_unmarked_failure() const { return has_observed_failure() || silent_check_; }
+  /// Likewise, but without the checks that only the source shows.
+  bool has_observed_failure() const {
+    return has_failed_after_check_ || has_unmarked_message_ || has_silent_program_;
   }
   /// Returns a program or a condition that may have failed a script without any message.
   const std::optional<std::string>& silent_check() const { return silent_check_; }
+  /// Returns true if a script has failed after a known `FAIL:` line.
+  bool has_known_check() const { return has_known_check_; }
+  /// Returns the edits of those scripts with which their known checks pass.
+  const ForcedChecks& forced_checks() const { return forced_checks_; }
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
   /// another failure, or counts the failed tests in a way of its own.
   bool has_unexplained_exit() const { return has_unexplained_exit_; }
@@ -188,7 +195,10 @@ class TestSteps {
   std::size_t failed_check_count_ = 0;  // The number of writes with a `FAIL:` line.
   bool has_failed_after_check_ = false;
   bool has_unmarked_message_ = false;
+  bool has_silent_program_ = false;
   std::optional<std::string> silent_check_;
+  bool has_known_check_ = false;
+  ForcedChecks forced_checks_;
   std::string recipe_output_;              // Since the last child of make has ended.
   std::set<std::string> failed_checks_;    // The `FAIL:` lines, including redirected ones.
   std::map<std::string, Target> targets_;  // Those whose recipes have run, by cause.

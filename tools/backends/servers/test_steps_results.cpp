@@ -92,10 +92,18 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
   if (!is_shell_utility(script.program.name) && !read_(script.output, script.reports).cases.empty())
     return;
   const ScriptSource source(script.program, script.paths_read, read_file_);
+  std::set<std::string> known_lines = failed_checks_;
+  std::erase_if(known_lines,
+                [this](const auto& line) { return !are_known(printed_failures(line)); });
+  has_known_check_ |= !known_lines.empty();
+  forced_checks_.add(source.force_checks(known_lines));
+  forced_checks_.is_exact &= status.has_value();
   has_unmarked_message_ |= source.has_unmarked_failure(script.output);
   for (const auto& [name, step] : script.silent_failures) {
     const bool is_last = status && step.earlier_checks == failed_check_count_;
-    if (!silent_check_ && source.fails_silently_with(step.program, is_last)) silent_check_ = name;
+    if (has_silent_program_ || !source.fails_silently_with(step.program, is_last)) continue;
+    has_silent_program_ = true;
+    silent_check_ = name;
   }
   if (!silent_check_ && !printed_failures(script.output).empty())
     silent_check_ = source.silent_check(status ? status->code : -1, script.output);

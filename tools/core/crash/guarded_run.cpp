@@ -360,10 +360,26 @@ void use_probes(bool enabled) {
 
 ProbeScope::ProbeScope() : was_enabled_(uses_probes) { use_probes(true); }
 
+void settle_evidence(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                     const RunOptions& options, RunResult& result) {
+  if (options.part != RunPart::all || Watchdog::interrupted() != 0) return;
+  const auto run = [&](const Scenario& changed) {
+    RunOptions control{options.seed, options.overrides, options.input_bytes};
+    control.overrides.insert_range(result.choices.added_overrides);
+    control.omitted_kinds = options.omitted_kinds;
+    control.stacks = options.stacks;
+    return run_once(changed, spec, control, false);
+  };
+  scenario.backend->settle_evidence(scenario, std::cref(run), result);
+}
+
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                       const RunOptions& options, bool wants_sanitizer_report) {
-  if (!may_have_known_crash(scenario))
-    return run_once(scenario, spec, options, wants_sanitizer_report);
+  if (!may_have_known_crash(scenario)) {
+    RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
+    settle_evidence(scenario, spec, options, result);
+    return result;
+  }
   RunOptions attempt = options;
   if (!options.on_event && !options.on_world && !options.on_slice)
     return run_past_known_crashes(scenario, spec, attempt, wants_sanitizer_report);

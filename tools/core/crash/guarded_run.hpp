@@ -24,6 +24,11 @@ namespace ordeal::tools {
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                       const RunOptions& options, bool wants_sanitizer_report = false);
 
+/// Calls NodeBackend::settle_evidence() for the `result` of a run with these arguments.
+/// run_guarded() does that itself.
+void settle_evidence(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                     const RunOptions& options, RunResult& result);
+
 /// Returns the RunOptions::known_crashes with which run_guarded() performs this run. That takes one
 /// run more than there are crashes, or none if the scenario lists no crash as known.
 std::vector<sim::Failure> find_known_crashes(const Scenario& scenario,

@@ -194,6 +194,8 @@ struct ClientResult {
   sim::Time ready_at{};
 };
 
+struct ControlFacts;
+
 /// The behavior of the servers as the simulator sees it, and their requirements for serving.
 struct ClusterResult {
   std::vector<RoleChange> roles;
@@ -206,6 +208,7 @@ struct ClusterResult {
   std::set<std::string> log_patterns;       ///< of the servers' lines; see log_pattern_of()
   std::uint64_t system_calls = 0;           ///< of traced programs
   std::optional<GuardedTest> guarded_test;  ///< Set if the test of a regression has failed.
+  std::shared_ptr<const ControlFacts> control_facts;  ///< For NodeBackend::settle_evidence().
 };
 
 /// The results of the protocol's own protocols::Properties.

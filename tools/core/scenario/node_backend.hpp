@@ -38,6 +38,8 @@ struct YamlLocation;
 /// Hashes of file contents, as 16 hexadecimal digits, by file name without the folder.
 using BinaryHashes = std::map<std::string, std::string>;
 
+using ControlRunner = std::function<RunResult(const Scenario&)>;
+
 /// How a run is taken back to an earlier instant, to continue from there with other seeds.
 enum class Rewinding : std::uint8_t {
   snapshot,  ///< By restoring the memory of this process.
@@ -154,6 +156,9 @@ class NodeBackend {
   virtual void use_known_exits(const protocols::Cluster&, KnownExits&) const {}
   /// Adds the state that the callbacks of spec() cannot report to the result of a run.
   virtual void finish_run(const protocols::Cluster&, RunResult&) const {}
+  /// Decides the evidence that a finished run cannot show by itself, by control runs of changed
+  /// copies of the scenario. `run` performs one with the same seed. A second call does nothing.
+  virtual void settle_evidence(const Scenario&, const ControlRunner& /*run*/, RunResult&) const {}
   /// Returns true once the start-up is over. REQUIRES: ServerTraits::has_start_up.
   virtual bool has_started_up(const protocols::Cluster&) const { return true; }
   /// Called after that, once the seed has changed, unless the scenario states a branch point.

@@ -130,6 +130,7 @@ std::optional<RunRecord> execute_branch(
   const auto begin = std::chrono::steady_clock::now();
   const RunOptions options = options_of(requested, stacks);
   return branches.run(validated.scenario, *validated.spec, options, [&](RunResult& result) {
+    settle_evidence(validated.scenario, *validated.spec, options, result);
     return summarize(finished(validated, options, std::move(result), begin));
   });
 }

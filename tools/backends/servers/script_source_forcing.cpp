@@ -1,0 +1,351 @@
+// Implements the part of ScriptSource that makes known checks pass. It finds the statements that
+// have printed their `FAIL:` lines, and forces the conditions that lead there to the other outcome.
+// Source: Zhang, Gupta and Gupta 2006, "Locating faults through automated predicate switching".
+
+#include <algorithm>
+#include <span>
+
+#include "tools/backends/servers/script_source.hpp"
+#include "tools/backends/servers/script_source_patterns.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// The words that a statement prints, whatever the values of its variables.
+struct MessageText {
+  // Of a call, only the first argument is certain to be in the `FAIL:` line.
+  MessageText(const std::string& arguments, bool is_call) {
+    static const LogPattern color(
+        "\\\\(0?33|e|x1[bB])\\[[0-9;]*m|\\\\.|"
+        "\\$?\\{[A-Za-z_.]*(RED|[Rr]ed|BOLD|NC|RESET|[Rr]eset|OFF|END|COLOU?R|NORMAL)}"),
+        value("\\$\\([^)]*\\)|\\$\\{[^}]*}|\\$[A-Za-z0-9_?#*@]+|%[-0-9.]*[a-z]|\\{[^}]*}"),
+        quoted("\"([^\"]*)\"|'([^']*)'"), other("[^A-Za-z_]+");
+    const std::string plain = color.replace_all(arguments, " ");
+    std::string rest = value.replace_all(plain, " "), text;
+    const bool is_quoted = quoted.match(rest).has_value();
+    if (!is_quoted) text = rest.substr(0, rest.find_first_of(">|"));
+    for (auto parts = quoted.groups(rest); !parts.empty(); parts = quoted.groups(rest)) {
+      text += ' ' + parts[1] + parts[2];
+      rest.erase(0, is_call ? rest.npos : rest.find(parts[0]) + parts[0].size());
+    }
+    words = split_at(other.replace_all(text, " "), ' ');
+    std::erase_if(words, [](const std::string& word) { return word.size() < 2; });
+    has_values = value.match(plain) || (is_quoted && has_unquoted_name(plain));
+  }
+
+  static bool has_unquoted_name(const std::string& text) {
+    static const LogPattern operand("[\"'] *[,+%.] *[A-Za-z_(]");
+    return operand.match(text).has_value();
+  }
+  bool names_check() const {
+    return std::ranges::any_of(words, [](auto& word) { return !word.starts_with("FAIL"); });
+  }
+  bool fits(const std::string& line) const {
+    return std::ranges::all_of(words, [&](auto& word) { return line.contains(word); });
+  }
+
+  std::vector<std::string> words;
+  bool has_values = false;
+};
+
+// Returns the assignment after which the shell's `test` has `outcome`, or "true". The script may
+// use that variable again, as in `status=$((status + ret))`.
+std::string shell_repair(const std::string& test, bool outcome) {
+  static const LogPattern comparison(
+      "^(\\[\\[? +|test +|\\(\\( *)\"?\\$?\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"? *"
+      "((==?|-eq|!=|-ne|-gt|>) *(\"[^\"`(]*\"|'[^']*'|[-A-Za-z0-9_.$]+))? *(]]?|\\)\\))?$"),
+      flag("^\"?\\$\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"?$");
+  if (const auto name = flag.match(test)) return *name + (outcome ? "=true" : "=false");
+  const std::vector<std::string> parts = comparison.groups(test);
+  if (parts.empty() || !(test.contains('$') || test.starts_with('('))) return "true";
+  if (parts[3].empty()) return test.starts_with('(') ? parts[2] + (outcome ? "=1" : "=0") : "true";
+  if ((parts[4].starts_with('=') || parts[4] == "-eq") != outcome) return "true";
+  return parts[2] + (test.starts_with('(') ? "=$((" + parts[5] + "))" : '=' + parts[5]);
+}
+
+// Likewise, for the header of a branch of Python. Returns an expression.
+std::string python_repair(const std::string& header, bool outcome) {
+  static const LogPattern flag("^(el)?if (not )?([A-Za-z_][A-Za-z0-9_]*) *$"),
+      comparison(
+          "^(el)?if ([A-Za-z_][A-Za-z0-9_]*) *(==|!=|>) *(b?\"[^\"]*\"|b?'[^']*'|[-A-Za-z0-9_.]+) "
+          "*$");
+  if (const std::vector<std::string> parts = flag.groups(header); !parts.empty())
+    return parts[3] + " := " + (parts[2].empty() == outcome ? "True" : "type(" + parts[3] + ")()");
+  const std::vector<std::string> parts = comparison.groups(header);
+  return !parts.empty() && (parts[3] == "==") == outcome ? parts[2] + " := " + parts[4] : "0";
+}
+
+}  // namespace
+
+class ScriptSource::Forcing {
+ public:
+  Forcing(const ScriptSource& source, const std::set<std::string>& lines)
+      : source_(source), all_(source.statements_), lines_(lines) {
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      const std::string& text = all_[i].text;
+      if (!check_patterns().failure_text.match(text) || !text.contains(' ')) continue;
+      const MessageText message(text.substr(text.find(' ')), false);
+      if (message.names_check() || !avoid_collected_messages(i)) avoid_message(i, message, false);
+    }
+  }
+
+  ForcedChecks result() const {
+    ForcedChecks forced{.is_exact = is_exact_};
+    for (const Part& part : source_.parts_) {
+      std::string text = part.text;
+      std::erase(text, '\r');
+      const std::size_t size = text.size();
+      for (auto each = insertions_.rbegin(); each != insertions_.rend(); ++each) {
+        if (each->first >= part.begin && each->first <= part.begin + size)
+          text.insert(each->first - part.begin, each->second);
+      }
+      if (text.size() != size) forced.edits.push_back({part.path, part.text, text});
+    }
+    return forced;
+  }
+
+ private:
+  // `has_record` is true if a statement that is avoided together with this one records the failure.
+  void avoid_message(std::size_t index, const MessageText& message, bool has_record) {
+    if ((message.has_values || message.names_check()) &&
+        std::ranges::any_of(lines_, [&](const auto& line) { return message.fits(line); }))
+      avoid(index, message.names_check(), has_record);
+  }
+
+  // If the message at `index` prints a list of failures, avoids the known additions to that list
+  // and returns true.
+  bool avoid_collected_messages(std::size_t index) {
+    const std::string& message = all_[index].source;
+    const bool is_in_loop = index > 0 && all_[index - 1].text.starts_with("for ");
+    static const LogPattern all_items("\\$\\{[A-Za-z_]+\\[[@*]]}|join\\(");
+    if (!is_in_loop && !all_items.match(message)) return false;
+    const Words printed = words_in(is_in_loop ? all_[index - 1].text : message);
+    bool is_list = false;
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      const std::string& text = all_[i].text;
+      const std::string list = updated_variable(text), value = text.substr(text.find('=') + 1);
+      if (!printed.contains(list) || !(text.contains("+=") || has_word(value, list))) continue;
+      is_list = true;
+      const std::size_t item = source_.is_python_ ? value.find_first_of("\"'") : value.npos;
+      avoid_message(i, MessageText(value.substr(item == value.npos ? 0 : item), true), true);
+    }
+    return is_list;
+  }
+
+  // Keeps statement `index` from running. Unless its message `is_named`, that may be a summary.
+  void avoid(std::size_t index, bool is_named, bool has_record) {
+    if (!visited_.insert(index).second) return;
+    const Statement& own = all_[index];
+    note_ending(index);
+    if (own.condition && !is_named && has_any_word(all_[*own.condition].text, status_variables_))
+      return;
+    if (own.condition && chooses_format(index)) return avoid(*own.condition, is_named, has_record);
+    has_record |= is_beside_record(own);
+    // As in `if ! check; then [ "$1" ] && echo "FAIL: $1"; bad=1; fi`.
+    if (const Statement* inner = own.condition ? &all_[*own.condition] : nullptr;
+        inner != nullptr && !has_record && !source_.is_python_ && inner->condition &&
+        inner->text.starts_with('[') && inner->text.ends_with(']') && is_beside_record(*inner)) {
+      guards_[*inner->condition] = {inner->text, is_else(index) == inner->is_negated};
+      return avoid(*own.condition, is_named, true);
+    }
+    if (own.condition) return switch_branch(index, false, has_record);
+    if (const std::optional<std::size_t> early = early_return_before(index))
+      return switch_branch(*early, true, has_record);
+    for (const std::size_t call : calls_of(own.function)) {
+      const std::string& text = all_[call].text;
+      MessageText message(text.substr(text.find(own.function) + own.function.size()), true);
+      message.has_values = true;
+      avoid_message(call, message, has_record);
+    }
+  }
+
+  std::vector<std::size_t> calls_of(const std::string& function) const {
+    std::vector<std::size_t> calls;
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      if (all_[i].function != function && has_word(all_[i].text, function)) calls.push_back(i);
+    }
+    return calls;
+  }
+
+  bool is_beside_record(const Statement& own) const {
+    return std::ranges::any_of(all_, [&](const Statement& each) {
+      return each.condition == own.condition && each.function == own.function && is_record(each);
+    });
+  }
+
+  // Returns true if `statement` may pass the outcome of a check on to the exit code.
+  bool is_record(const Statement& statement) const {
+    static const LogPattern mark("^(touch |false$)|> *[^&/ ]|> */[^d]");
+    const auto updates = [&](const Statement& each) {
+      return each.function == first_word(statement.text) && !updated_variable(each.text).empty();
+    };
+    return !updated_variable(statement.text).empty() ||
+           check_patterns().ending.match(statement.text) ||
+           (!source_.is_python_ && mark.match(statement.text)) ||
+           std::ranges::any_of(all_, updates);
+  }
+
+  // Returns true if the condition of the message at `index` is no check: both of its branches
+  // report, or its function records the failure in any case.
+  bool chooses_format(std::size_t index) const {
+    const Statement& own = all_[index];
+    return std::ranges::any_of(all_, [&](const Statement& each) {
+      if (each.condition != own.condition)
+        return !own.function.empty() && each.function == own.function && !each.condition &&
+               check_patterns().recorded_failure.match(each.text);
+      const auto other = static_cast<std::size_t>(&each - all_.data());
+      return check_patterns().failure_text.match(each.text) &&
+             !all_[*own.condition].text.starts_with("case ") && is_else(other) != is_else(index);
+    });
+  }
+
+  // Finds the `return` of `check && return; echo FAIL`.
+  std::optional<std::size_t> early_return_before(std::size_t index) const {
+    static const LogPattern success("^(continue|(return|exit)( +0)?)$");
+    for (std::size_t i = index; i-- > 0 && all_[i].function == all_[index].function;) {
+      if (all_[i].condition && success.match(all_[i].text)) return i;
+      if (all_[i].text != "fi" && all_[i].text != "}" && updated_variable(all_[i].text).empty())
+        break;
+    }
+    return std::nullopt;
+  }
+
+  // The edited script goes on if the original one has ended after the message at `index`.
+  void note_ending(std::size_t index) {
+    const Statement& own = all_[index];
+    for (const Statement& each : std::span(all_).subspan(index + 1)) {
+      if (each.function != own.function || each.depth < own.depth || each.begins_branch) break;
+      if (each.condition != own.condition || (!own.condition && own.function.empty())) continue;
+      const bool fails = each.text.starts_with("return") || each.text == "false";
+      is_exact_ &= !each.text.starts_with("exit") && !(fails && source_.stops_at_errors());
+    }
+  }
+
+  // Returns true if statement `index` runs when its condition, as a whole, is false.
+  bool is_else(std::size_t index) const {
+    const std::size_t condition = *all_[index].condition;
+    const Statement& own = all_[condition];
+    if (!own.connector.empty())
+      return own.connector == "||" ||
+             (index > condition + 1 && all_[condition + 1].connector == "||");
+    return std::ranges::any_of(
+        std::span(all_).subspan(condition + 1, index - condition),
+        [&](const Statement& each) { return each.begins_branch && each.depth == own.depth + 1; });
+  }
+
+  // Makes the branch with statement `index` always run, or never.
+  void switch_branch(std::size_t index, bool runs, bool has_record) {
+    const std::size_t condition = *all_[index].condition;
+    const Statement& own = all_[condition];
+    const bool outcome = is_else(index) != runs;
+    is_exact_ &= (has_record || is_repair_recorded(condition, outcome)) && !has_passed_flag(own);
+    if (own.text.starts_with("case ")) return runs ? void() : skip_case(index);
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      const Statement& each = all_[i];
+      // The checks of the other branch may depend on this one.
+      is_exact_ &= each.condition != condition || is_else(i) == is_else(index) ||
+                   each.is_message() || (each.keyword.empty() && each.connector.empty());
+      if (i == condition || repeats(i, condition))
+        force(i, outcome != (each.is_negated != own.is_negated));
+    }
+    // As in `check && ((++passed)) || fail`.
+    const bool counts_success = outcome && !updated_variable(own.text).empty() && condition > 0 &&
+                                all_[condition - 1].connector == "&&";
+    if (counts_success) force(condition - 1, true);
+  }
+
+  // Returns true if a later statement evaluates the same `condition` again, with the same values.
+  bool repeats(std::size_t index, std::size_t condition) const {
+    const std::string& text = all_[condition].text;
+    const auto changes_operand = [&](const Statement& each) {
+      return has_word(text, updated_variable(each.text));
+    };
+    return index > condition && all_[index].text == text && !text.contains("$?") &&
+           source_.repeats_reported_check(index) &&
+           std::ranges::none_of(std::span(all_).subspan(condition, index - condition),
+                                changes_operand);
+  }
+
+  // Returns true if the variable that repair() sets is recorded just after its branches.
+  bool is_repair_recorded(std::size_t condition, bool outcome) const {
+    const std::string assignment = repair(condition, outcome);
+    const std::string name = assignment.substr(0, assignment.find_first_of(" ="));
+    for (const Statement& each : std::span(all_).subspan(condition + 1)) {
+      if (each.condition == condition || each.text == "fi" || each.text == "}") continue;
+      return name != assignment && is_record(each) && has_word(each.source, name);
+    }
+    return false;
+  }
+
+  // Returns true if `condition` tests a status that is a parameter, and which its function or a
+  // caller may use again.
+  bool has_passed_flag(const Statement& condition) const {
+    static const LogPattern flag(
+        "(\\$\\{?[0-9])}?\"? *(==?|!=|-eq|-ne) *\"?([01]|true|false)\"? *]");
+    const std::optional<std::string> parameter = flag.match(condition.text);
+    const auto uses = [&](const Statement& each) {
+      return each.function == condition.function && each.text.contains(*parameter) &&
+             is_record(each);
+    };
+    const auto passes_variable = [this](std::size_t call) {
+      return !all_[call].text.contains("$?");
+    };
+    return parameter && (std::ranges::any_of(all_, uses) ||
+                         std::ranges::any_of(calls_of(condition.function), passes_variable));
+  }
+
+  std::string repair(std::size_t index, bool outcome) const {
+    const Statement& own = all_[index];
+    if (source_.is_python_) return python_repair(own.source, outcome);
+    const bool is_alone = index == 0 || all_[index - 1].connector.empty();
+    return is_alone ? shell_repair(own.text, outcome != own.is_negated) : "true";
+  }
+
+  void force(std::size_t index, bool outcome) {
+    static const LogPattern header("^((el)?if)[ (]");
+    const Statement& own = all_[index];
+    const std::string assignment = repair(index, outcome);
+    if (source_.is_python_) {
+      const std::optional<std::string> keyword = header.match(own.source);
+      if (!keyword) return;
+      insertions_.emplace(own.range.begin + keyword->size(), " (");
+      insertions_.emplace(own.range.end, outcome ? ") or (" + assignment + ", True)[1]"
+                                                 : ") and (" + assignment + ", False)[1]");
+    } else if (guards_.contains(index)) {
+      const auto& [test, value] = guards_.at(index);
+      insertions_.emplace(own.range.end, std::string(outcome ? " || " : " && ") +
+                                             (outcome == value ? "" : "! ") + test);
+    } else if (!own.is_in_loop_condition()) {
+      insertions_.emplace(own.range.end,
+                          outcome ? " || " + assignment : " && " + assignment + " && false");
+    }
+  }
+
+  // No other branch runs in its place, so a count of successes may fall short.
+  void skip_case(std::size_t index) {
+    const int depth = all_[index].depth;
+    while (index > 0 && !(all_[index].begins_branch && all_[index].depth <= depth)) --index;
+    if (!all_[index].keyword.empty()) return;
+    insertions_.emplace(all_[index].range.begin, ";; __never__) ");
+    is_exact_ &= std::ranges::none_of(all_, [](const Statement& each) {
+      return check_patterns().success_count.match(updated_variable(each.text)).has_value();
+    });
+  }
+
+  const ScriptSource& source_;
+  const std::vector<Statement>& all_;
+  const std::set<std::string>& lines_;
+  const Words status_variables_ = source_.status_variables();
+  std::set<std::size_t> visited_;
+  // The conditions that are forced only if a further test has this value.
+  std::map<std::size_t, std::pair<std::string, bool>> guards_;
+  std::map<std::size_t, std::string> insertions_;  // By their position in the whole source.
+  bool is_exact_ = true;
+};
+
+ForcedChecks ScriptSource::force_checks(const std::set<std::string>& lines) const {
+  return Forcing(*this, lines).result();
+}
+
+}  // namespace ordeal::tools
