@@ -246,9 +246,13 @@ TEST_CASE("forcing a check of a shell switches the condition before its FAIL lin
   }
 }
 
+TEST_CASE("a summary after an early exit is not forced") {
+  CHECK(forced(shell_source("[ $bad = 0 ] && exit 0; echo \"FAIL: $bad\"; exit 1")).empty());
+}
+
 TEST_CASE("a forced check is exact if its branch alone records the failure, and does not stop") {
-  const auto is_exact = [](const char* script) {
-    return shell_source(script).force_checks({"FAIL: banner"}).is_exact;
+  const auto is_exact = [](const std::string& script) {
+    return shell_source(script + "\nexit $bad").force_checks({"FAIL: banner"}).is_exact;
   };
   CHECK(is_exact("a || { echo 'FAIL: banner'; bad=1; }"));
   CHECK(is_exact("[ $r = 0 ] || echo 'FAIL: banner'; bad=$((bad + r))"));
@@ -256,6 +260,8 @@ TEST_CASE("a forced check is exact if its branch alone records the failure, and 
   CHECK_FALSE(is_exact("f() { [ $1 = 0 ] || { echo 'FAIL: banner'; bad=1; }; }; f $r"));
   CHECK_FALSE(is_exact("bad=$((bad + r)); [ $r = 0 ] || echo 'FAIL: banner'"));
   CHECK_FALSE(is_exact("a || { echo 'FAIL: banner'; exit 1; }"));
+  CHECK_FALSE(is_exact("f() { a || { echo 'FAIL: banner'; return 1; }; b; }; f || bad=1"));
+  CHECK_FALSE(is_exact("a || { echo 'FAIL: banner'; unused=1; }"));
   CHECK_FALSE(is_exact("if a; then b || bad=1; else echo 'FAIL: banner'; bad=1; fi"));
 }
 

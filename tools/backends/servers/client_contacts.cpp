@@ -47,6 +47,21 @@ ServerUse server_use(sim::World& world, const Deployment& deployment,
   return use;
 }
 
+std::vector<std::string> groups_without_use(sim::World& world, const Deployment& deployment,
+                                            const ServerUse& use) {
+  const auto& [servers, reached] = use;
+  std::vector<std::string> names;
+  for (const NodeGroup& group : deployment.groups) {
+    const auto is_member = [&](sim::NodeId id) {
+      return std::ranges::contains(group.nodes, world.node(id).name());
+    };
+    if (!group.runs_once && !group.is_auxiliary && std::ranges::any_of(servers, is_member) &&
+        std::ranges::none_of(reached, is_member))
+      names.push_back(group.name);
+  }
+  return names;
+}
+
 // Returns true if a placeholder of `client` names `group` or one of its nodes.
 bool is_named_by(const ClientProgram& client, const NodeGroup& group) {
   const std::string text = joined(client.command, " ") + joined(client.urls, " ") +
@@ -62,9 +77,8 @@ bool is_named_like_mock(const std::string& name) {
 
 bool is_auxiliary(const NodeGroup& group) {
   static const LogPattern support(
-      "proxy|mail(hog|pit|catcher|dev)|adminer|pgadmin|sidecar|"
-      "(^|[^a-z])(prometheus|grafana|jaeger|zipkin|otel|statsd|nginx|envoy|traefik|caddy)([^a-z]|$)"
-      "|"
+      "proxy|mail(hog|pit|catcher|dev)|adminer|pgadmin|sidecar|prometheus|grafana|jaeger|zipkin|"
+      "nginx|envoy|traefik|caddy|statsd|(^|[^a-z])otel|"
       "^(cache|memcached|metrics|gateway|lb|docs|swagger|dashboard|admin|console|ui)$");
   if (group.stated.contains("auxiliary")) return group.is_auxiliary;
   return !group.replicas &&
@@ -79,9 +93,11 @@ std::string program_name(const sim::process::ExecutedProgram& program) {
 
 }  // namespace
 
-void NodePrograms::on_program_start(const sim::process::ExecutedProgram& program) {
-  has_other_program_ = has_other_program_ || (!is_shell_utility(program.name) &&
-                                              !is_named_like_mock(program_name(program)));
+void NodePrograms::on_program_start(const sim::process::ExecutedProgram& program, int process) {
+  others_.erase(process);
+  if (!has_other_sender_ && !is_shell_utility(program.name) &&
+      !is_named_like_mock(program_name(program)))
+    others_.insert(process);
 }
 
 void NodePrograms::on_network_use(sim::process::Host& host, int process) {
@@ -95,8 +111,9 @@ void NodePrograms::on_network_use(sim::process::Host& host, int process) {
 std::optional<std::string> missing_system_contact(
     sim::World& world, const Deployment& deployment, const ContactGraph& contacts,
     const std::map<sim::NodeId, NodePrograms>& programs) {
-  const std::vector<std::string> unused = unused_groups(world, deployment, contacts);
-  const auto [servers, reached] = server_use(world, deployment, contacts);
+  const ServerUse use = server_use(world, deployment, contacts);
+  const auto& [servers, reached] = use;
+  const std::vector<std::string> unused = groups_without_use(world, deployment, use);
   for (const NodeGroup& group : deployment.groups) {
     const auto is_reached = [&](const auto& name) {
       return reached.contains(world.find(name)->id());
@@ -113,9 +130,8 @@ std::optional<std::string> missing_system_contact(
     const NodeGroup& group = deployment.group_of(id.value);
     const bool is_stated = group.stated.contains("auxiliary");
     const bool is_unused = std::ranges::contains(unused, group.name);
-    const bool has_several_ports =
-        sim::process::Host::of(world.node(id)) != nullptr &&
-        sim::process::Host::of(world.node(id))->listened_ports().size() > 1;
+    const sim::process::Host* host = sim::process::Host::of(world.node(id));
+    const bool has_several_ports = host != nullptr && host->listened_ports().size() > 1;
     const auto mock = has_several_ports && !is_stated && programs.contains(id)
                           ? programs.at(id).only_sender()
                           : std::nullopt;
@@ -137,26 +153,17 @@ std::optional<std::string> missing_system_contact(
 
 std::vector<std::string> unused_groups(sim::World& world, const Deployment& deployment,
                                        const ContactGraph& contacts) {
-  const auto [servers, reached] = server_use(world, deployment, contacts);
-  std::vector<std::string> names;
-  for (const NodeGroup& group : deployment.groups) {
-    const auto is_member = [&](sim::NodeId id) {
-      return std::ranges::contains(group.nodes, world.node(id).name());
-    };
-    if (!group.runs_once && !group.is_auxiliary && std::ranges::any_of(servers, is_member) &&
-        std::ranges::none_of(reached, is_member))
-      names.push_back(group.name);
-  }
-  return names;
+  return groups_without_use(world, deployment, server_use(world, deployment, contacts));
 }
 
 std::optional<std::string> missing_client_contact(sim::World& world, const Deployment& deployment,
                                                   const ContactGraph& contacts,
                                                   const sim::FaultDriver* faults) {
-  const auto [servers, reached] = server_use(world, deployment, contacts);
+  const ServerUse use = server_use(world, deployment, contacts);
+  const auto& [servers, reached] = use;
   std::vector<sim::NodeId> twins, originals, victims, named;
   const bool needs_named = faults != nullptr && faults->records().empty();
-  const std::vector<std::string> unused = unused_groups(world, deployment, contacts);
+  const std::vector<std::string> unused = groups_without_use(world, deployment, use);
   for (const sim::NodeId id : servers) {
     const NodeGroup& group = deployment.group_of(id.value);
     if (deployment.twin)

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,18 +17,20 @@ namespace ordeal::tools {
 /// Notices a node on which only a mock has served, although it also runs another program.
 class NodePrograms {
  public:
+  void on_launch() { others_.clear(); }
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_program_start(const sim::process::ExecutedProgram& program);
+  void on_program_start(const sim::process::ExecutedProgram& program, int process);
+  void on_child_exit(const sim::process::ChildExit& child) { others_.erase(child.id); }
   void on_network_use(sim::process::Host& host, int process);
 
   /// Returns the name of that mock, if any.
   std::optional<std::string> only_sender() const {
-    return has_other_program_ && !has_other_sender_ ? mock_ : std::nullopt;
+    return !others_.empty() && !has_other_sender_ ? mock_ : std::nullopt;
   }
 
  private:
   std::optional<std::string> mock_;
-  bool has_other_program_ = false;
+  std::set<int> others_;  // The running processes that are neither mocks nor shell utilities.
   bool has_other_sender_ = false;
 };
 

@@ -82,6 +82,7 @@ class ScriptSource::Forcing {
  public:
   Forcing(const ScriptSource& source, const std::set<std::string>& lines)
       : source_(source), all_(source.statements_), lines_(lines) {
+    for (const Statement& each : all_) note_variables(each);
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const std::string& text = all_[i].text;
       if (!check_patterns().failure_text.match(text) || !text.contains(' ')) continue;
@@ -106,6 +107,19 @@ class ScriptSource::Forcing {
   }
 
  private:
+  void note_variables(const Statement& each) {
+    const std::string name = updated_variable(each.text);
+    if (each.is_in_report && !name.empty()) counters_.insert(name);
+    const bool is_ending = check_patterns().ending.match(each.text).has_value();
+    const bool is_bare_test = each.keyword.empty() && check_patterns().test.match(each.text);
+    if (name.empty() && !is_ending && !is_bare_test && !each.text.starts_with('$')) return;
+    Words read = words_in(each.text);
+    read.erase(name);
+    read.erase("");
+    results_.merge(read);
+    if (each.condition) results_.merge(words_in(all_[*each.condition].text));
+  }
+
   // `has_record` is true if a statement that is avoided together with this one records the failure.
   void avoid_message(std::size_t index, const MessageText& message, bool has_record) {
     if ((message.has_values || message.names_check()) &&
@@ -138,8 +152,11 @@ class ScriptSource::Forcing {
     if (!visited_.insert(index).second) return;
     const Statement& own = all_[index];
     note_ending(index);
-    if (own.condition && !is_named && has_any_word(all_[*own.condition].text, status_variables_))
-      return;
+    const std::optional<std::size_t> early =
+        own.condition ? std::nullopt : early_return_before(index);
+    const std::optional<std::size_t> condition = all_[early.value_or(index)].condition;
+    if (!is_named && condition && has_any_word(all_[*condition].text, counters_)) return;
+    if (!is_named && early && all_[*early].text.starts_with("exit")) return;
     if (own.condition && chooses_format(index)) return avoid(*own.condition, is_named, has_record);
     has_record |= is_beside_record(own);
     // As in `if ! check; then [ "$1" ] && echo "FAIL: $1"; bad=1; fi`.
@@ -150,8 +167,7 @@ class ScriptSource::Forcing {
       return avoid(*own.condition, is_named, true);
     }
     if (own.condition) return switch_branch(index, false, has_record);
-    if (const std::optional<std::size_t> early = early_return_before(index))
-      return switch_branch(*early, true, has_record);
+    if (early) return switch_branch(*early, true, has_record);
     for (const std::size_t call : calls_of(own.function)) {
       const std::string& text = all_[call].text;
       MessageText message(text.substr(text.find(own.function) + own.function.size()), true);
@@ -178,9 +194,10 @@ class ScriptSource::Forcing {
   bool is_record(const Statement& statement) const {
     static const LogPattern mark("^(touch |false$)|> *[^&/ ]|> */[^d]");
     const auto updates = [&](const Statement& each) {
-      return each.function == first_word(statement.text) && !updated_variable(each.text).empty();
+      return each.function == first_word(statement.text) &&
+             results_.contains(updated_variable(each.text));
     };
-    return !updated_variable(statement.text).empty() ||
+    return results_.contains(updated_variable(statement.text)) ||
            check_patterns().ending.match(statement.text) ||
            (!source_.is_python_ && mark.match(statement.text)) ||
            std::ranges::any_of(all_, updates);
@@ -211,14 +228,25 @@ class ScriptSource::Forcing {
     return std::nullopt;
   }
 
-  // The edited script goes on if the original one has ended after the message at `index`.
+  // The edited script goes on if the original one has ended after the message at `index`, or has
+  // left a function with further steps.
   void note_ending(std::size_t index) {
     const Statement& own = all_[index];
-    for (const Statement& each : std::span(all_).subspan(index + 1)) {
+    const auto is_step = [&](const Statement& each) {
+      return each.function == own.function && !each.is_message() && each.text != "done" &&
+             !check_patterns().quiet.match(each.text) &&
+             !check_patterns().ending.match(each.text) && each.condition != own.condition &&
+             updated_variable(each.text).empty();
+    };
+    for (std::size_t i = index + 1; i < all_.size(); ++i) {
+      const Statement& each = all_[i];
       if (each.function != own.function || each.depth < own.depth || each.begins_branch) break;
       if (each.condition != own.condition || (!own.condition && own.function.empty())) continue;
-      const bool fails = each.text.starts_with("return") || each.text == "false";
-      is_exact_ &= !each.text.starts_with("exit") && !(fails && source_.stops_at_errors());
+      const std::string word = first_word(each.text);
+      const bool fails = word == "return" || word == "false";
+      const bool skips = (word == "return" || word == "continue" || word == "break") &&
+                         std::ranges::any_of(std::span(all_).subspan(i + 1), is_step);
+      is_exact_ &= word != "exit" && !skips && !(fails && source_.stops_at_errors());
     }
   }
 
@@ -261,10 +289,12 @@ class ScriptSource::Forcing {
     const auto changes_operand = [&](const Statement& each) {
       return has_word(text, updated_variable(each.text));
     };
-    return index > condition && all_[index].text == text && !text.contains("$?") &&
-           source_.repeats_reported_check(index) &&
+    constexpr std::size_t kDistanceMax = 20;
+    return index > condition && index <= condition + kDistanceMax && all_[index].text == text &&
+           !text.contains("$?") &&
            std::ranges::none_of(std::span(all_).subspan(condition, index - condition),
-                                changes_operand);
+                                changes_operand) &&
+           source_.repeats_reported_check(index);
   }
 
   // Returns true if the variable that repair() sets is recorded just after its branches.
@@ -336,7 +366,8 @@ class ScriptSource::Forcing {
   const ScriptSource& source_;
   const std::vector<Statement>& all_;
   const std::set<std::string>& lines_;
-  const Words status_variables_ = source_.status_variables();
+  Words counters_ = source_.status_variables();  // They record failures for a summary.
+  Words results_;                                // The variables that may reach the exit code.
   std::set<std::size_t> visited_;
   // The conditions that are forced only if a further test has this value.
   std::map<std::size_t, std::pair<std::string, bool>> guards_;

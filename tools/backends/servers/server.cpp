@@ -158,10 +158,14 @@ sim::process::JobId Server::launch() {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }
       });
-  command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
   NodePrograms& programs = state_->programs[node_.id()];
-  command.on_program_start = [&programs](const auto& program, int, int) {
-    programs.on_program_start(program);
+  programs.on_launch();
+  command.on_child_exit = [this, &programs](const sim::process::ChildExit& child) {
+    programs.on_child_exit(child);
+    on_child_exit(child);
+  };
+  command.on_program_start = [&programs](const auto& program, int process, int) {
+    programs.on_program_start(program, process);
   };
   // The responses to the commands under `ready` do not count.
   command.on_network_use = [this, &programs](int process) {

@@ -90,11 +90,11 @@ class StateProbePhase final : public DeploymentPhase {
     const bool has_data = kind == bytes || kind == datagram;
     if (has_data && phase == sim::MessagePhase::sent) unanswered_.erase({to, from});
     if ((kind == fin || kind == reset) && phase == sim::MessagePhase::sent && index_of(from) &&
-        open_connections_[to] > 0)
-      --open_connections_[to];
+        users_.contains(to) && open_connections_ > 0)
+      --open_connections_;
     if (phase != sim::MessagePhase::delivered || index_of(from) || !index_of(to)) return;
     if (kind == syn || kind == datagram) users_.insert(from);
-    if (kind == syn) ++open_connections_[from];
+    if (kind == syn) ++open_connections_;
     if (!has_data || !has_begun_ || !users_.contains(from)) return;
     unanswered_.insert({from, to});
     if (is_probing_ || skipped_requests_++ < (readings_ - kDenseReadings) / 4) return;
@@ -134,9 +134,7 @@ class StateProbePhase final : public DeploymentPhase {
     const bool has_changed = before.is_success() && reading_->is_success() &&
                              reading_->text != before.text && !reading_->defect() &&
                              !reading_->has_refusal();
-    const bool is_in_use =
-        !unanswered_.empty() ||
-        std::ranges::any_of(open_connections_, [](const auto& each) { return each.second > 0; });
+    const bool is_in_use = !unanswered_.empty() || open_connections_ > ignored_connections_;
     if (have_users_ended_ || (has_changed && !is_in_use)) {
       control_.control_facts().has_probed_state_changed = has_changed;
       return world_.kernel().stop();
@@ -146,6 +144,8 @@ class StateProbePhase final : public DeploymentPhase {
       for (const sim::NodeId user : users_) world_.kill(user);
       return read_after(2 * kProbeTick);
     }
+    if (reading_->is_success())
+      ignored_connections_ = std::max(ignored_connections_, open_connections_);
     is_repetition_ = !is_repetition_ && readings_ < kDenseReadings;
     if (is_repetition_) return read_after(kApplyTimeMax);
     if (++readings_ == kReadingsMax) return world_.kernel().stop();
@@ -161,9 +161,10 @@ class StateProbePhase final : public DeploymentPhase {
   ReplicaStates initial_;
   std::set<sim::NodeId> users_;  // The other nodes that have connected to the group.
   std::set<std::pair<sim::NodeId, sim::NodeId>> unanswered_;  // Pairs of a user and a replica.
-  std::map<sim::NodeId, int> open_connections_;               // By user.
-  std::size_t replica_ = 0;                                   // It has had the latest request.
-  std::shared_ptr<StateReading> reading_;                     // Shared with the command's fiber.
+  int open_connections_ = 0;
+  int ignored_connections_ = 0;            // So many have not changed the output.
+  std::size_t replica_ = 0;                // It has had the latest request.
+  std::shared_ptr<StateReading> reading_;  // Shared with the command's fiber.
   int readings_ = 0, skipped_requests_ = 0;
   sim::Duration workload_time_{};
   bool has_begun_ = false;

@@ -44,12 +44,13 @@ bool lacks_data(const std::string& text) {
 // Returns true if all values of `text` have labels such as "status" or "connected_clients". A
 // workload may change those too.
 bool is_status_report(const std::string& text) {
-  static const std::string topics = "health|connect(ed|ion)|in.?flight|uptime|link|lag";
-  static const LogPattern topic("(^|[^a-z])(" + topics + "|busy|idle)"),
-      entry("(^|\n)#[^\n]*|busy|idle|[a-z_]*(" + topics +
-            "|stat(us|e)|clients|version|ready|role|requests)[a-z_]*[\"']? *[:=] "
-            "*[\"']?[-a-z0-9_.]*"),
-      value("[a-z0-9]");
+  static const LogPattern topic(
+      "(^|[^a-z])(healthy?|connected|connections?|in.?flight|uptime|lag|busy|idle)([^a-z]|$)|"
+      "link[a-z_]*[\"']? *[:=] *[\"']?(up|down)");
+  static const LogPattern entry(
+      "(^|\n)#[^\n]*|busy|idle|[a-z_]*(health|connect|in.?flight|uptime|link|lag|stat(us|e)|"
+      "clients|version|ready|role|requests)[a-z_]*[\"']? *[:=] *[\"']?[-a-z0-9_.]*");
+  static const LogPattern value("[a-z0-9]");
   const std::string report = lower_case(text);
   return topic.match(report) && !value.match(entry.replace_all(report, " "));
 }
