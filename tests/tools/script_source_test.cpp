@@ -270,7 +270,11 @@ TEST_CASE("forcing a check of Python switches the condition before its FAIL line
         "if ( a or b) and (0, False)[1]:  # c\n  print('FAIL: banner')");
   CHECK(forced(python_source("if ok: pass\nelse: print('FAIL:', name)")) ==
         "if ( ok) or (ok := True, True)[1]: pass\nelse: print('FAIL:', name)");
-  CHECK(forced(python_source("try: run(a)\nexcept: print('FAIL: banner')")).empty());
+  CHECK(forced(python_source("try: a()\nexcept: print('FAIL: banner')")) ==
+        "try: a()\nexcept BaseException: pass\nexcept (): print('FAIL: banner')");
+  CHECK(
+      forced(python_source("if a:\n try: b()\n except E as e:\n  n = 1\n\n  print('FAIL:', e)")) ==
+      "if a:\n try: b()\n except E as e: pass\n except ():\n  n = 1\n\n  print('FAIL:', e)");
 }
 
 TEST_CASE("the last message of an exit is not a FAIL line") {

@@ -2280,3 +2280,48 @@ closing_lines_after_known_check:
       echo "❌ FAILED: 1 of 3 checks"; echo "FAILED - see above"; echo "2026-01-01 00:00:01.123 FAILED: 1"; exit 1
   known: [{cause: FAIL banner}]
   expect: pass
+
+check_skipped_after_another_request:
+  source: 'a script that skips a check whose fixture is missing'
+  command: sh test.sh
+  files:
+    ask.sh: |
+      case $1 in */total) echo 9 ;; *) echo ok ;; esac
+    expected: "10\n"
+    test.sh: |
+      [ "$(sh ask.sh api:8080/health)" = ok ] || { echo "FAIL: unhealthy"; exit 1; }
+      [ -f expected ] || exit 0
+      read -r total <expected
+      [ "$(sh ask.sh api:8080/total)" = "$total" ] || { echo "FAIL: money was lost"; exit 1; }
+  edit:
+    expected: null
+  expect: not fixed
+
+check_without_program_skipped_under_another_name:
+  source: 'likewise'
+  command: sh test.sh
+  files:
+    expected: "10\n"
+    test.sh: |
+      [ -f expected ] || { echo "SKIP: no fixture"; exit 0; }
+      read -r total <expected
+      [ 9 = "$total" ] || { echo "FAIL: money was lost"; exit 1; }
+  edit:
+    expected: null
+  expect: not fixed
+
+check_fixed_beside_known_check:
+  source: 'a script that collects its failures'
+  command: sh test.sh
+  files:
+    total: "9\n"
+    test.sh: |
+      rc=0
+      fail() { echo "FAIL: $*"; rc=1; }
+      [ Welcom = Welcome ] || fail "banner is wrong"
+      grep -q 10 total || fail "money was lost"
+      exit $rc
+  known: [{cause: "*banner*"}]
+  edit:
+    total: "10\n"
+  expect: fixed

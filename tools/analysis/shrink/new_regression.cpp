@@ -154,9 +154,9 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-// Sets RegressionGuard::test, and RegressionGuard::others for a target. A script that stops at the
-// failure goes on once that is known, as it will after the fix, and may then run further tests with
-// the same name, or further targets.
+// Sets RegressionGuard::test, and RegressionGuard::others for a check or a target. A script that
+// stops at the failure goes on once that is known, as it will after the fix, and may then run
+// further tests with the same name, or further targets.
 void record_guarded_test(Scenario regression, const FailureKey& key, const RunResult& result,
                          RegressionGuard& guards) {
   const std::optional<GuardedTest>& failed = result.cluster.guarded_test;
@@ -167,6 +167,10 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
     guards.test = continued.cluster.guarded_test.value_or(*failed);
     guards.test.file = failed->file;
     guards.test.steps = failed->steps;
+    for (const RunFailure& other : result.failures()) {
+      if (other.is_known && other.key.check == key.check && other.key.cause.starts_with("FAIL"))
+        guards.others.push_back(FailurePattern::exactly(other.key));
+    }
     return;
   }
   for (const RunFailure& other : continued.failures()) {

@@ -37,9 +37,9 @@ struct ControlOptions {
 
 struct ControlFacts {
   struct Command {
-    bool has_passed = false;           ///< At least once, apart from known failures.
-    bool has_known_check = false;      ///< It has printed a known `FAIL:` line.
-    std::set<std::string> last_lines;  ///< Of the executions that have.
+    bool has_passed = false;       ///< At least once, apart from known failures.
+    bool has_known_check = false;  ///< It has printed a known `FAIL:` line.
+    std::set<std::string> lines;   ///< The output of the executions that have.
     /// The messages of its exits that no step explains, even if they are known. Empty for none.
     std::set<std::string> exit_messages;
     bool has_known_exit = false;  ///< A known entry accepts such an exit without any message.

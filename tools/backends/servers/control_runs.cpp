@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/backends/servers/replica_states.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/verdict.hpp"
 
@@ -56,7 +57,7 @@ void settle_scripts(const Scenario& scenario, const ControlFacts& facts,
     if (after.has_known_check || own.forced.edits.empty()) continue;
     // A new message may come from the edit, or be a consequence of the known bug.
     const auto is_silent = [&](const std::string& message) {
-      return message.empty() || own.last_lines.contains(message);
+      return message.empty() || own.lines.contains(message);
     };
     const bool has_hidden_failure = options.forced_checks[name].is_exact && !after.has_known_exit &&
                                     std::ranges::any_of(after.exit_messages, is_silent);
@@ -90,12 +91,21 @@ bool can_see_data(Scenario scenario, const std::string& group, const DeploymentR
   return run(std::move(scenario), options).cluster.control_facts->has_probed_state_changed;
 }
 
+bool guards_state_of(const Scenario& scenario, const std::string& group) {
+  return scenario.guards && scenario.guards->breaks.subject == group &&
+         scenario.guards->breaks.cause.starts_with(kDifferentStateCause);
+}
+
 void settle_states(const Scenario& scenario, const ControlFacts& facts, const DeploymentRunner& run,
                    RunResult& result) {
   bool have_all_changed = true;
   for (const auto& [group, warning] : facts.unchanged_states) {
     if (can_see_data(scenario, group, run)) {
       drop_warning(warning, result);
+    } else if (guards_state_of(scenario, group)) {
+      // The guarded failure shows that the command once saw the data. This prevents FIXED.
+      drop_warning(warning, result);
+      result.warnings.push_back({kUnrunTestCode, warning});
     } else {
       have_all_changed = false;
     }

@@ -49,14 +49,16 @@ std::optional<std::string> ReplicaStates::blind_spot() const {
   constexpr const char* kAdvice = "; let it print data that the workload writes";
   if (std::optional<std::string> defect = visible_defect()) return defect;
   const StateReading& last = readings().front();
-  if (!last.has_state()) return "prints nothing";
+  const bool expects_change = control_->required_evidence().needs_operations;
+  const bool has_read_server = last.peers.contains(nodes_.front()->id());
+  if (!last.has_state() && (expects_change || !has_read_server || !is_initial(last)))
+    return "prints nothing";
   const StateReading& initial = baseline_->initial();
   if (!initial.is_success()) {
     if (last.may_show_data()) return std::nullopt;
     return "shows no data: " + last.first_line() + kAdvice;
   }
-  if (initial.text != last.text ||
-      (!control_->required_evidence().needs_operations && last.shows_data()))
+  if (initial.text != last.text || (!expects_change && (last.shows_data() || !last.has_state())))
     return std::nullopt;
   return "prints the same before, during and after the workload: " + last.first_line() + kAdvice +
          (last.shows_data() ? ", or set evidence.operations to optional if nothing is written"
@@ -117,7 +119,7 @@ std::optional<StateViolation> ReplicaStates::compare(std::size_t index,
              control_->log_section(*nodes_[index])}};
   }
   if (actual.text == expected.text) return std::nullopt;
-  return {{{group_->name, "different state", ""},
+  return {{{group_->name, kDifferentStateCause, ""},
            difference + when,
            {title, state_difference(expected.text, actual.text), SectionKind::difference}}};
 }

@@ -11,6 +11,8 @@
 
 namespace ordeal::tools {
 
+inline constexpr const char* kDifferentStateCause = "different state";
+
 /// Returns the index of `replicas-agree`, which the first call declares.
 std::size_t agreement_property(const PhaseContext& context);
 

@@ -23,6 +23,16 @@ bool is_utility(const sim::process::ExecutedProgram& program) {
   return is_shell_utility(program.name) && !runs_scripts(program.name);
 }
 
+// Returns step_name() with the last word of the path of a URL, which it omits if that has a port.
+std::string request_name(const sim::process::ExecutedProgram& program) {
+  static const LogPattern url("^[^ ]+:[0-9]+(/[^ ?]*)?/([A-Za-z][-A-Za-z_.]*)/?(\\?|$)");
+  for (const std::string& argument : program.arguments) {
+    if (const auto parts = url.groups(argument); !parts.empty())
+      return step_name(program) + ' ' + parts[2];
+  }
+  return step_name(program);
+}
+
 // Returns the words of the name of a check, in a `FAIL:` line or a line that skips it.
 std::set<std::string> name_words(const std::string& text) {
   static const LogPattern separator("[^A-Za-z0-9_]+"),
@@ -45,7 +55,7 @@ int ScriptChecks::program_of(int process) const {
 void ScriptChecks::on_program_start(const sim::process::ExecutedProgram& program, int process,
                                     int parent) {
   running_[process] = {program, program_of(parent)};
-  steps_.insert(step_name(program));
+  steps_.insert({step_name(program), request_name(program)});
 }
 
 void ScriptChecks::on_file_read(const std::string& path, int process) {
@@ -101,7 +111,7 @@ std::string ScriptChecks::checking_step(const Process& script, const std::string
                                                    script.recent_steps.rend());
   std::erase_if(steps, [&](const auto& step) { return source.runs_only_after_failure(step); });
   const auto program = std::ranges::find_if_not(steps, is_utility);
-  return steps.empty() ? "" : step_name(program != steps.end() ? *program : steps.front());
+  return steps.empty() ? "" : request_name(program != steps.end() ? *program : steps.front());
 }
 
 // A step that prints something and succeeds may only show the details of a failure.
@@ -121,7 +131,8 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 }
 
 // Either name may have more words than the other. The reason for a skip follows its name.
-bool ScriptChecks::has_skipped(const std::string& cause) const {
+bool ScriptChecks::has_skipped(const std::string& cause, bool has_steps) const {
+  if (!has_steps) return !skip_lines_.empty();
   static const LogPattern reason("([(,]| - ).*");
   const std::set<std::string> check = name_words(cause);
   return std::ranges::any_of(skip_lines_, [&](const std::string& line) {

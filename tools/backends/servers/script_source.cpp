@@ -94,7 +94,7 @@ ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
     : environment_(interpreter.environment) {
   if (!runs_scripts(interpreter.name)) return;
   is_python_ = interpreter.name.starts_with("python");
-  std::string text;
+  std::string& text = text_;
   const auto add_part = [&](const std::string& path, const std::string& contents) {
     if (!parts_.empty()) text += '\n';
     parts_.push_back({path, contents, text.size()});

@@ -116,6 +116,7 @@ class ScriptSource {
 
   std::vector<std::string> environment_;
   bool is_python_ = false;
+  std::string text_;  // The whole source.
   std::vector<Part> parts_;
   std::set<std::string> reporters_;  // "FAIL", "FAILED", and the functions that may print them.
   std::vector<Statement> statements_;

@@ -5,78 +5,12 @@
 #include <algorithm>
 #include <span>
 
+#include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
-namespace {
-
-// The words that a statement prints, whatever the values of its variables.
-struct MessageText {
-  // Of a call, only the first argument is certain to be in the `FAIL:` line.
-  MessageText(const std::string& arguments, bool is_call) {
-    static const LogPattern color(
-        "\\\\(0?33|e|x1[bB])\\[[0-9;]*m|\\\\.|"
-        "\\$?\\{[A-Za-z_.]*(RED|[Rr]ed|BOLD|NC|RESET|[Rr]eset|OFF|END|COLOU?R|NORMAL)}"),
-        value("\\$\\([^)]*\\)|\\$\\{[^}]*}|\\$[A-Za-z0-9_?#*@]+|%[-0-9.]*[a-z]|\\{[^}]*}"),
-        quoted("\"([^\"]*)\"|'([^']*)'"), other("[^A-Za-z_]+");
-    const std::string plain = color.replace_all(arguments, " ");
-    std::string rest = value.replace_all(plain, " "), text;
-    const bool is_quoted = quoted.match(rest).has_value();
-    if (!is_quoted) text = rest.substr(0, rest.find_first_of(">|"));
-    for (auto parts = quoted.groups(rest); !parts.empty(); parts = quoted.groups(rest)) {
-      text += ' ' + parts[1] + parts[2];
-      rest.erase(0, is_call ? rest.npos : rest.find(parts[0]) + parts[0].size());
-    }
-    words = split_at(other.replace_all(text, " "), ' ');
-    std::erase_if(words, [](const std::string& word) { return word.size() < 2; });
-    has_values = value.match(plain) || (is_quoted && has_unquoted_name(plain));
-  }
-
-  static bool has_unquoted_name(const std::string& text) {
-    static const LogPattern operand("[\"'] *[,+%.] *[A-Za-z_(]");
-    return operand.match(text).has_value();
-  }
-  bool names_check() const {
-    return std::ranges::any_of(words, [](auto& word) { return !word.starts_with("FAIL"); });
-  }
-  bool fits(const std::string& line) const {
-    return std::ranges::all_of(words, [&](auto& word) { return line.contains(word); });
-  }
-
-  std::vector<std::string> words;
-  bool has_values = false;
-};
-
-// Returns the assignment after which the shell's `test` has `outcome`, or "true". The script may
-// use that variable again, as in `status=$((status + ret))`.
-std::string shell_repair(const std::string& test, bool outcome) {
-  static const LogPattern comparison(
-      "^(\\[\\[? +|test +|\\(\\( *)\"?\\$?\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"? *"
-      "((==?|-eq|!=|-ne|-gt|>) *(\"[^\"`(]*\"|'[^']*'|[-A-Za-z0-9_.$]+))? *(]]?|\\)\\))?$"),
-      flag("^\"?\\$\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"?$");
-  if (const auto name = flag.match(test)) return *name + (outcome ? "=true" : "=false");
-  const std::vector<std::string> parts = comparison.groups(test);
-  if (parts.empty() || !(test.contains('$') || test.starts_with('('))) return "true";
-  if (parts[3].empty()) return test.starts_with('(') ? parts[2] + (outcome ? "=1" : "=0") : "true";
-  if ((parts[4].starts_with('=') || parts[4] == "-eq") != outcome) return "true";
-  return parts[2] + (test.starts_with('(') ? "=$((" + parts[5] + "))" : '=' + parts[5]);
-}
-
-// Likewise, for the header of a branch of Python. Returns an expression.
-std::string python_repair(const std::string& header, bool outcome) {
-  static const LogPattern flag("^(el)?if (not )?([A-Za-z_][A-Za-z0-9_]*) *$"),
-      comparison(
-          "^(el)?if ([A-Za-z_][A-Za-z0-9_]*) *(==|!=|>) *(b?\"[^\"]*\"|b?'[^']*'|[-A-Za-z0-9_.]+) "
-          "*$");
-  if (const std::vector<std::string> parts = flag.groups(header); !parts.empty())
-    return parts[3] + " := " + (parts[2].empty() == outcome ? "True" : "type(" + parts[3] + ")()");
-  const std::vector<std::string> parts = comparison.groups(header);
-  return !parts.empty() && (parts[3] == "==") == outcome ? parts[2] + " := " + parts[4] : "0";
-}
-
-}  // namespace
 
 class ScriptSource::Forcing {
  public:
@@ -152,6 +86,7 @@ class ScriptSource::Forcing {
     if (!visited_.insert(index).second) return;
     const Statement& own = all_[index];
     note_ending(index);
+    if (source_.is_python_ && skip_handler(index)) return;
     const std::optional<std::size_t> early =
         own.condition ? std::nullopt : early_return_before(index);
     const std::optional<std::size_t> condition = all_[early.value_or(index)].condition;
@@ -352,12 +287,36 @@ class ScriptSource::Forcing {
     }
   }
 
-  // No other branch runs in its place, so a count of successes may fall short.
   void skip_case(std::size_t index) {
     const int depth = all_[index].depth;
     while (index > 0 && !(all_[index].begins_branch && all_[index].depth <= depth)) --index;
-    if (!all_[index].keyword.empty()) return;
-    insertions_.emplace(all_[index].range.begin, ";; __never__) ");
+    if (all_[index].keyword.empty()) skip_branch(all_[index].range.begin, ";; __never__) ");
+  }
+
+  // Returns false unless statement `index` is directly within an `except` clause.
+  bool skip_handler(std::size_t index) {
+    static const LogPattern handler("^[ \t]*(except( [^:#]*)?):");
+    const std::string& text = source_.text_;
+    const auto line_at = [&](std::size_t position) { return text.rfind('\n', position) + 1; };
+    const auto indentation = [&](std::size_t line) {
+      return text.find_first_not_of(" \t", line) - line;
+    };
+    std::size_t line = line_at(all_[index].range.begin);
+    const std::size_t column = all_[index].range.begin - line;
+    while (line > 1 && (indentation(line) >= column || text[line + indentation(line)] == '\n'))
+      line = line_at(line - 2);
+    const std::vector<std::string> parts = handler.groups(text.substr(line, 200));
+    if (parts.empty()) return false;
+    is_exact_ &= is_beside_record(all_[index]);
+    skip_branch(line + parts[0].size() - 1,
+                (parts[2].empty() ? " BaseException: pass\n" : ": pass\n") +
+                    text.substr(line, indentation(line)) + "except ()");
+    return true;
+  }
+
+  // No other branch runs in its place, so a count of successes may fall short.
+  void skip_branch(std::size_t position, const std::string& insertion) {
+    insertions_.emplace(position, insertion);
     is_exact_ &= std::ranges::none_of(all_, [](const Statement& each) {
       return check_patterns().success_count.match(updated_variable(each.text)).has_value();
     });

@@ -38,7 +38,8 @@ struct OutputPatterns {
       "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[.*])?) _+$"};
   LogPattern pytest_section{"^=+ (.*) =+$"};
   LogPattern unittest_failure{
-      "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)(\\) ([[(].*))?"};
+      "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) "
+      "\\(([^) =]*[A-Za-z_][^) =]*|)(\\) ([[(].*)|\\)|$)"};
   LogPattern failure_details{
       "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
       "|FAILED$|[0-9] failing$"};

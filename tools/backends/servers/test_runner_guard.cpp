@@ -172,13 +172,15 @@ void TestRunner::check_guarded_script(const Execution& execution) {
     return;
   }
   const ScriptChecks& checks = *execution.checks;
-  if (checks.has_skipped(cause) && control_.failures().guarded_test.skipped == 0)
-    guard_doubt_ = "a script prints that it skips a check with a name like \"" + cause +
+  const GuardedTest& kept = control_.failures().guarded_test;
+  if (checks.has_skipped(cause, !kept.steps.empty()) && kept.skipped == 0)
+    guard_doubt_ = "a script prints that it skips a check, which may be \"" + cause +
                    "\"; if that is another one, set guards.skipped to 1";
   check_guarded_steps(checks.steps());
   if (const auto failed = checks.failed_checks().find(cause);
       failed != checks.failed_checks().end() && !control_.guarded_test())
-    control_.guarded_test() = {.skipped = checks.has_skipped(cause), .steps = failed->second};
+    control_.guarded_test() = {.skipped = checks.has_skipped(cause, !failed->second.empty()),
+                               .steps = failed->second};
 }
 
 // `steps` are those that have run; see GuardedTest::steps.

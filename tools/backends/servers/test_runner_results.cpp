@@ -179,7 +179,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   ControlFacts::Command& facts = control_.control_facts().commands[name];
   if (execution.steps && !control_.failures().is_known(name, {})) {
     facts.has_known_check |= execution.steps->has_known_check();
-    facts.last_lines.insert(last_line(execution.output));
+    if (execution.steps->has_known_check()) {
+      for (const std::string& line : split_at(execution.output, '\n'))
+        facts.lines.insert(last_line(line));
+    }
     facts.forced.add(execution.steps->forced_checks());
   }
   const auto withhold = [&](const std::string& reason, const char* code = nullptr) {

@@ -1,0 +1,61 @@
+#include "tools/backends/servers/script_expressions.hpp"
+
+#include <algorithm>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+
+MessageText::MessageText(const std::string& arguments, bool is_call) {
+  static const LogPattern color(
+      "\\\\(0?33|e|x1[bB])\\[[0-9;]*m|\\\\.|"
+      "\\$?\\{[A-Za-z_.]*(RED|[Rr]ed|BOLD|NC|RESET|[Rr]eset|OFF|END|COLOU?R|NORMAL)}"),
+      value("\\$\\([^)]*\\)|\\$\\{[^}]*}|\\$[A-Za-z0-9_?#*@]+|%[-0-9.]*[a-z]|\\{[^}]*}"),
+      quoted("\"([^\"]*)\"|'([^']*)'"), other("[^A-Za-z_]+"), operand("[\"'] *[,+%.] *[A-Za-z_(]");
+  const std::string plain = color.replace_all(arguments, " ");
+  std::string rest = value.replace_all(plain, " "), text;
+  const bool is_quoted = quoted.match(rest).has_value();
+  if (!is_quoted) text = rest.substr(0, rest.find_first_of(">|"));
+  for (auto parts = quoted.groups(rest); !parts.empty(); parts = quoted.groups(rest)) {
+    text += ' ' + parts[1] + parts[2];
+    rest.erase(0, is_call ? rest.npos : rest.find(parts[0]) + parts[0].size());
+  }
+  words = split_at(other.replace_all(text, " "), ' ');
+  std::erase_if(words, [](const std::string& word) { return word.size() < 2; });
+  has_values = value.match(plain) || (is_quoted && operand.match(plain));
+}
+
+bool MessageText::names_check() const {
+  return std::ranges::any_of(words, [](auto& word) { return !word.starts_with("FAIL"); });
+}
+
+bool MessageText::fits(const std::string& line) const {
+  return std::ranges::all_of(words, [&](auto& word) { return line.contains(word); });
+}
+
+std::string shell_repair(const std::string& test, bool outcome) {
+  static const LogPattern comparison(
+      "^(\\[\\[? +|test +|\\(\\( *)\"?\\$?\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"? *"
+      "((==?|-eq|!=|-ne|-gt|>) *(\"[^\"`(]*\"|'[^']*'|[-A-Za-z0-9_.$]+))? *(]]?|\\)\\))?$"),
+      flag("^\"?\\$\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"?$");
+  if (const auto name = flag.match(test)) return *name + (outcome ? "=true" : "=false");
+  const std::vector<std::string> parts = comparison.groups(test);
+  if (parts.empty() || !(test.contains('$') || test.starts_with('('))) return "true";
+  if (parts[3].empty()) return test.starts_with('(') ? parts[2] + (outcome ? "=1" : "=0") : "true";
+  if ((parts[4].starts_with('=') || parts[4] == "-eq") != outcome) return "true";
+  return parts[2] + (test.starts_with('(') ? "=$((" + parts[5] + "))" : '=' + parts[5]);
+}
+
+std::string python_repair(const std::string& header, bool outcome) {
+  static const LogPattern flag("^(el)?if (not )?([A-Za-z_][A-Za-z0-9_]*) *$"),
+      comparison(
+          "^(el)?if ([A-Za-z_][A-Za-z0-9_]*) *(==|!=|>) *(b?\"[^\"]*\"|b?'[^']*'|[-A-Za-z0-9_.]+) "
+          "*$");
+  if (const std::vector<std::string> parts = flag.groups(header); !parts.empty())
+    return parts[3] + " := " + (parts[2].empty() == outcome ? "True" : "type(" + parts[3] + ")()");
+  const std::vector<std::string> parts = comparison.groups(header);
+  return !parts.empty() && (parts[3] == "==") == outcome ? parts[2] + " := " + parts[4] : "0";
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,29 @@
+#pragma once
+// Reads single messages and conditions of a script, for ScriptSource::force_checks().
+
+#include <string>
+#include <vector>
+
+namespace ordeal::tools {
+
+/// The words that a statement prints, whatever the values of its variables.
+struct MessageText {
+  /// Of a call, only the first argument is certain to be in the `FAIL:` line.
+  MessageText(const std::string& arguments, bool is_call);
+
+  /// Returns true if it has a word other than "FAIL".
+  bool names_check() const;
+  /// Returns true if the statement may have printed `line`.
+  bool fits(const std::string& line) const;
+
+  std::vector<std::string> words;
+  bool has_values = false;
+};
+
+/// Returns the assignment after which the shell's `test` has `outcome`, or "true". The script may
+/// use that variable again, as in `status=$((status + ret))`.
+std::string shell_repair(const std::string& test, bool outcome);
+/// Likewise, for the header of a branch of Python. Returns an expression, or "0".
+std::string python_repair(const std::string& header, bool outcome);
+
+}  // namespace ordeal::tools
