@@ -277,6 +277,13 @@ TEST_CASE("forcing a check of Python switches the condition before its FAIL line
       "if a:\n try: b()\n except E as e: pass\n except ():\n  n = 1\n\n  print('FAIL:', e)");
 }
 
+TEST_CASE("an exception is not ignored if that would lose a result") {
+  for (const char* script : {"try:\n rc = main()\nexcept E:\n print('FAIL: banner')",
+                             "try:\n a()\n return True\nexcept E:\n print('FAIL: banner')",
+                             "try:\n a()\nexcept E:\n print('FAIL: banner')\n sys.exit(1)"})
+    CHECK(forced(python_source(script)).empty());
+}
+
 TEST_CASE("the last message of an exit is not a FAIL line") {
   CHECK(is_check_cause("FAIL money lost"));
   CHECK_FALSE(is_check_cause("exit 1 (upload FAILED twice)"));

@@ -168,7 +168,9 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
     guards.test.file = failed->file;
     guards.test.steps = failed->steps;
     for (const RunFailure& other : result.failures()) {
-      if (other.is_known && other.key.check == key.check && other.key.cause.starts_with("FAIL"))
+      // The steps show whether such a failure comes to end the script before the guarded check.
+      if (other.is_known && !failed->steps.empty() && other.key.check == key.check &&
+          other.key.cause.starts_with("FAIL"))
         guards.others.push_back(FailurePattern::exactly(other.key));
     }
     return;

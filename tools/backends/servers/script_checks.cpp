@@ -131,15 +131,16 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 }
 
 // Either name may have more words than the other. The reason for a skip follows its name.
-bool ScriptChecks::has_skipped(const std::string& cause, bool has_steps) const {
-  if (!has_steps) return !skip_lines_.empty();
+std::size_t ScriptChecks::count_skips(const std::string& cause, bool has_steps) const {
+  if (!has_steps) return std::set(std::from_range, skip_lines_).size();
   static const LogPattern reason("([(,]| - ).*");
   const std::set<std::string> check = name_words(cause);
-  return std::ranges::any_of(skip_lines_, [&](const std::string& line) {
+  const auto names_check = [&](const std::string& line) {
     const std::set<std::string> skipped = name_words(reason.replace_all(line, ""));
     return !check.empty() && !skipped.empty() &&
            (std::ranges::includes(check, skipped) || std::ranges::includes(skipped, check));
-  });
+  };
+  return std::ranges::any_of(skip_lines_, names_check) ? 1 : 0;
 }
 
 }  // namespace ordeal::tools

@@ -34,9 +34,9 @@ class ScriptChecks {
   /// Returns, by the cause of each `FAIL:` line, the step_name() of its script and of the program
   /// whose result it reports. Either may be missing.
   const std::map<std::string, std::vector<std::string>>& failed_checks() const { return failed_; }
-  /// Returns true if a script has printed that it skips something, whose name fits `cause`. Unless
-  /// the check `has_steps` that show whether it has run, any name fits.
-  bool has_skipped(const std::string& cause, bool has_steps) const;
+  /// Returns 1 if a script has printed that it skips something whose name fits `cause`. Unless the
+  /// check `has_steps` that show whether it has run, counts all such lines instead.
+  std::size_t count_skips(const std::string& cause, bool has_steps) const;
 
  private:
   struct Process {

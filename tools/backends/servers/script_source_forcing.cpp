@@ -307,11 +307,32 @@ class ScriptSource::Forcing {
       line = line_at(line - 2);
     const std::vector<std::string> parts = handler.groups(text.substr(line, 200));
     if (parts.empty()) return false;
+    // An ignored exception would also skip a statement that passes a result on.
+    static const LogPattern result("return|[Ee]xit|append|^[^(]*[^=!<>(]=[^=]");
+    const std::size_t body = text.rfind('\n' + text.substr(line, indentation(line)) + "try", line);
+    const std::size_t body_end =
+        text.find('\n' + text.substr(line, indentation(line)) + "except", body);
+    const auto passes_result = [&](const Statement& each) {
+      return each.range.begin > body && each.range.begin < body_end && result.match(each.source);
+    };
+    if (std::ranges::any_of(all_, passes_result) || has_ending_after(index)) return true;
     is_exact_ &= is_beside_record(all_[index]);
     skip_branch(line + parts[0].size() - 1,
                 (parts[2].empty() ? " BaseException: pass\n" : ": pass\n") +
                     text.substr(line, indentation(line)) + "except ()");
     return true;
+  }
+
+  // Returns true if a `return` or an exit follows statement `index` at the same indentation.
+  bool has_ending_after(std::size_t index) const {
+    const auto column = [this](const Statement& each) {
+      return each.range.begin - source_.text_.rfind('\n', each.range.begin);
+    };
+    for (const Statement& each : std::span(all_).subspan(index + 1)) {
+      if (column(each) < column(all_[index])) break;
+      if (check_patterns().ending.match(each.text)) return true;
+    }
+    return false;
   }
 
   // No other branch runs in its place, so a count of successes may fall short.

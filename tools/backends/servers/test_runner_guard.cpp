@@ -173,13 +173,15 @@ void TestRunner::check_guarded_script(const Execution& execution) {
   }
   const ScriptChecks& checks = *execution.checks;
   const GuardedTest& kept = control_.failures().guarded_test;
-  if (checks.has_skipped(cause, !kept.steps.empty()) && kept.skipped == 0)
+  if (const std::size_t skips = checks.count_skips(cause, !kept.steps.empty());
+      skips > kept.skipped) {
     guard_doubt_ = "a script prints that it skips a check, which may be \"" + cause +
-                   "\"; if that is another one, set guards.skipped to 1";
+                   "\"; if that is another one, set guards.skipped to " + std::to_string(skips);
+  }
   check_guarded_steps(checks.steps());
   if (const auto failed = checks.failed_checks().find(cause);
       failed != checks.failed_checks().end() && !control_.guarded_test())
-    control_.guarded_test() = {.skipped = checks.has_skipped(cause, !failed->second.empty()),
+    control_.guarded_test() = {.skipped = checks.count_skips(cause, !failed->second.empty()),
                                .steps = failed->second};
 }
 
