@@ -24,6 +24,7 @@ ContactGraph::ContactGraph(sim::World& world, const Deployment& deployment) : wo
     using enum sim::SegmentKind;
     const auto kind = static_cast<sim::SegmentKind>(std::ranges::find(names, type) - names.begin());
     if (from == to || kind == ack || kind == fin || kind == reset) return;
+    if (kind == syn) called_.insert(to);
     Contact &sender = contacts_[{from, to}], &receiver = contacts_[{to, from}];
     sender.last_use = receiver.last_use = std::max(sender.last_use, world.now());
     if (phase == sim::MessagePhase::sent && kind != syn_ack)

@@ -38,6 +38,8 @@ class ContactGraph {
   std::set<sim::NodeId> reachable_from(sim::NodeId origin) const;
   /// Returns true if `node` has sent data or a request to connect to another node.
   bool has_sent(sim::NodeId node) const;
+  /// Returns true if another node has tried to connect to `node`.
+  bool is_called(sim::NodeId node) const { return called_.contains(node); }
   /// Returns true if another node mounts a volume of `node`.
   bool shares_volume(sim::NodeId node) const;
 
@@ -58,6 +60,7 @@ class ContactGraph {
 
   sim::World& world_;
   std::map<Link, Contact> contacts_;  // In both directions.
+  std::set<sim::NodeId> called_;
 };
 
 }  // namespace ordeal::tools

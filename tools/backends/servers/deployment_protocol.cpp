@@ -132,8 +132,12 @@ class DeploymentProperties final : public PropertyRecorder {
     if (missing_contact_) {
       declare("a client that reaches the servers", protocols::PropertyKind::always,
               protocols::RequiredIn::every_run);
-    } else if (faults_ != nullptr && faults_->records().empty()) {
+    } else if (faults_ != nullptr) {
       unused_groups_ = unused_groups(world_, deployment, *contacts_);
+      // Faults and their comparison exercise replicas without any client.
+      for (const NodeGroup& group : deployment.groups) {
+        if (group.replicas && !faults_->records().empty()) std::erase(unused_groups_, group.name);
+      }
     }
   }
 
@@ -179,7 +183,7 @@ class DeploymentProperties final : public PropertyRecorder {
   std::optional<TwinCheck> twin_;
   std::optional<ContactGraph> contacts_;  // Set if there are clients or tests, but no template.
   std::optional<std::string> missing_contact_;
-  std::vector<std::string> unused_groups_;  // Only in a run without faults.
+  std::vector<std::string> unused_groups_;
   PhaseSequence phases_;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};

@@ -65,6 +65,8 @@ class TestRunner final : public DeploymentPhase {
     std::set<int> processes;  // Including their ancestors.
     std::string output;       // Written by `processes`.
     std::size_t output_size;  // The size of the command's output at the last network use.
+    // The first connection to a copy of a server on the tests' node, and the last to another node.
+    std::optional<sim::Time> first_local = {}, last_remote = {};
   };
   struct Execution {
     Test* test;
@@ -103,6 +105,7 @@ class TestRunner final : public DeploymentPhase {
   bool follows_server_failure(const Execution& execution,
                               const protocols::ViolationKey& key = {}) const;
   bool has_reached_fault() const;
+  bool listens_like_server(sim::Node& node) const;
   void note_contact(const Execution& execution, const TestOutput& output);
   bool has_faults_begun() const;
   bool has_evidence_since_fault() const;

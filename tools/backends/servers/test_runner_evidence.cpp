@@ -7,8 +7,24 @@
 
 namespace ordeal::tools {
 
+// Returns true if `node` now listens on a port of another node, and not for the servers' callbacks.
+bool TestRunner::listens_like_server(sim::Node& node) const {
+  if (contacts_.is_called(node.id())) return false;
+  for (sim::NodeId id{0}; id.value < control_.deployment().server_count(); ++id.value) {
+    const sim::process::Host* server = sim::process::Host::of(world_.node(id));
+    const auto is_open = [&](std::uint16_t port) {
+      return sim::process::Host::of(node)->is_listening(port);
+    };
+    if (id != node.id() && server != nullptr &&
+        std::ranges::any_of(server->listened_ports(), is_open))
+      return true;
+  }
+  return false;
+}
+
 // A script often waits for its services, or prepares their data, before it calls a test runner.
-// That says nothing about the tests, which may be skipped or may use a mock.
+// That says nothing about the tests, which may be skipped or may use a mock. A script may
+// also go on to test a copy of the service that it has started itself.
 void TestRunner::note_contact(const Execution& execution, const TestOutput& output) {
   const Test& test = *execution.test;
   if (!execution.last_network_use || !has_faults_begun()) return;
@@ -19,7 +35,8 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
   const bool has_no_server = control_.deployment().server_count() == 1;  // It counts the runner.
   has_test_contact_ |= !probes || execution.is_truncated || test.node != &runner() ||
                        has_no_server || contacts_.shares_volume(test.node->id()) ||
-                       (output.cases.empty() && execution.progress.test_events().empty()) ||
+                       (output.cases.empty() && execution.progress.test_events().empty() &&
+                        probes->first_local <= probes->last_remote) ||
                        has_results(probes->output) ||
                        has_results(execution.output.substr(0, probes->output_size));
   probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);

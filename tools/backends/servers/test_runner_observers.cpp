@@ -166,6 +166,14 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
       process = step.parent;
     }
   };
+  command.on_connect = [this, &execution, &probes](sim::NodeId peer) {
+    if (!probes) return;
+    if (peer != execution.test->node->id()) {
+      probes->last_remote = world_.now();
+    } else if (!probes->first_local && listens_like_server(*execution.test->node)) {
+      probes->first_local = world_.now();
+    }
+  };
   const auto add_output = [&probes](std::string_view bytes, int process) {
     if (probes && probes->processes.contains(process)) append_output(probes->output, bytes);
   };
