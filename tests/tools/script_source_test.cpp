@@ -278,10 +278,11 @@ TEST_CASE("forcing a check of Python switches the condition before its FAIL line
 }
 
 TEST_CASE("an exception is not ignored if that would lose a result") {
-  for (const char* script : {"try:\n rc = main()\nexcept E:\n print('FAIL: banner')",
+  for (const char* script : {"try:\n rc = main()\nexcept E:\n print('FAIL: banner')\nexit(rc)",
                              "try:\n a()\n return True\nexcept E:\n print('FAIL: banner')",
                              "try:\n a()\nexcept E:\n print('FAIL: banner')\n sys.exit(1)"})
     CHECK(forced(python_source(script)).empty());
+  CHECK_FALSE(forced(python_source("try:\n r = get()\nexcept E:\n print('FAIL: banner')")).empty());
 }
 
 TEST_CASE("the last message of an exit is not a FAIL line") {

@@ -2303,7 +2303,7 @@ check_without_program_skipped_under_another_name:
   files:
     expected: "10\n"
     test.sh: |
-      echo "SKIP: tls"
+      echo "SKIP: no fixture"
       [ -f expected ] || { echo "SKIP: no fixture"; exit 0; }
       read -r total <expected
       [ 9 = "$total" ] || { echo "FAIL: money was lost"; exit 1; }

@@ -132,7 +132,7 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 
 // Either name may have more words than the other. The reason for a skip follows its name.
 std::size_t ScriptChecks::count_skips(const std::string& cause, bool has_steps) const {
-  if (!has_steps) return std::set(std::from_range, skip_lines_).size();
+  if (!has_steps) return skip_lines_.size();
   static const LogPattern reason("([(,]| - ).*");
   const std::set<std::string> check = name_words(cause);
   const auto names_check = [&](const std::string& line) {

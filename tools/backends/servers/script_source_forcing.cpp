@@ -308,12 +308,13 @@ class ScriptSource::Forcing {
     const std::vector<std::string> parts = handler.groups(text.substr(line, 200));
     if (parts.empty()) return false;
     // An ignored exception would also skip a statement that passes a result on.
-    static const LogPattern result("return|[Ee]xit|append|^[^(]*[^=!<>(]=[^=]");
+    static const LogPattern result("return|[Ee]xit|append|^[^(]*] *=[^=]");
     const std::size_t body = text.rfind('\n' + text.substr(line, indentation(line)) + "try", line);
     const std::size_t body_end =
         text.find('\n' + text.substr(line, indentation(line)) + "except", body);
     const auto passes_result = [&](const Statement& each) {
-      return each.range.begin > body && each.range.begin < body_end && result.match(each.source);
+      return each.range.begin > body && each.range.begin < body_end &&
+             (result.match(each.source) || is_read_after(updated_variable(each.text), body_end));
     };
     if (std::ranges::any_of(all_, passes_result) || has_ending_after(index)) return true;
     is_exact_ &= is_beside_record(all_[index]);
@@ -321,6 +322,13 @@ class ScriptSource::Forcing {
                 (parts[2].empty() ? " BaseException: pass\n" : ": pass\n") +
                     text.substr(line, indentation(line)) + "except ()");
     return true;
+  }
+
+  bool is_read_after(const std::string& name, std::size_t position) const {
+    return results_.contains(name) && std::ranges::any_of(all_, [&](const Statement& each) {
+             return each.range.begin > position && !each.is_message() &&
+                    has_word(each.text, name) && updated_variable(each.text) != name;
+           });
   }
 
   // Returns true if a `return` or an exit follows statement `index` at the same indentation.

@@ -65,8 +65,9 @@ class TestRunner final : public DeploymentPhase {
     std::set<int> processes;  // Including their ancestors.
     std::string output;       // Written by `processes`.
     std::size_t output_size;  // The size of the command's output at the last network use.
-    // The first connection to a copy of a server on the tests' node, and the last to another node.
-    std::optional<sim::Time> first_local = {}, last_remote = {};
+    // The first connection to a copy of a server on the tests' own node.
+    std::optional<sim::Time> copy_used_at = {};
+    bool has_used_both = false;  // They have connected to another node while that copy was running.
   };
   struct Execution {
     Test* test;

@@ -33,12 +33,13 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
     return !read_output(execution, text, {}).cases.empty();
   };
   const bool has_no_server = control_.deployment().server_count() == 1;  // It counts the runner.
-  has_test_contact_ |= !probes || execution.is_truncated || test.node != &runner() ||
-                       has_no_server || contacts_.shares_volume(test.node->id()) ||
-                       (output.cases.empty() && execution.progress.test_events().empty() &&
-                        probes->first_local <= probes->last_remote) ||
-                       has_results(probes->output) ||
-                       has_results(execution.output.substr(0, probes->output_size));
+  const bool has_tested_copy = probes && probes->copy_used_at && !probes->has_used_both &&
+                               !contacts_.is_active(test.node->id(), *probes->copy_used_at);
+  has_test_contact_ |=
+      !probes || execution.is_truncated || test.node != &runner() || has_no_server ||
+      contacts_.shares_volume(test.node->id()) ||
+      (output.cases.empty() && execution.progress.test_events().empty() && !has_tested_copy) ||
+      has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
   probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
 }
 

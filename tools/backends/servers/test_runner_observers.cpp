@@ -167,11 +167,11 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
     }
   };
   command.on_connect = [this, &execution, &probes](sim::NodeId peer) {
-    if (!probes) return;
+    if (!probes || !listens_like_server(*execution.test->node)) return;
     if (peer != execution.test->node->id()) {
-      probes->last_remote = world_.now();
-    } else if (!probes->first_local && listens_like_server(*execution.test->node)) {
-      probes->first_local = world_.now();
+      probes->has_used_both = true;
+    } else if (!probes->copy_used_at) {
+      probes->copy_used_at = world_.now();
     }
   };
   const auto add_output = [&probes](std::string_view bytes, int process) {
