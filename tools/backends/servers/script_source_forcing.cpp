@@ -308,7 +308,8 @@ class ScriptSource::Forcing {
     const std::vector<std::string> parts = handler.groups(text.substr(line, 200));
     if (parts.empty()) return false;
     // An ignored exception would also skip a statement that passes a result on.
-    static const LogPattern result("return|[Ee]xit|append|^[^(]*] *=[^=]");
+    static const LogPattern result(
+        "return|[Ee]xit|append|^[^(]*] *[-+|&]?=[^=]|^[A-Za-z0-9_.]+,[^=(]*=[^=]");
     const std::size_t body = text.rfind('\n' + text.substr(line, indentation(line)) + "try", line);
     const std::size_t body_end =
         text.find('\n' + text.substr(line, indentation(line)) + "except", body);

@@ -3,8 +3,8 @@
 // after requests. The users of the group are paused meanwhile, so it may be slow or take a lock.
 //
 // A command that counts requests in flight or connections also changes its output. The probe
-// therefore waits for the responses. If a connection is still open, it kills the users and confirms
-// the change.
+// therefore waits for the responses. If a connection is still open, the change must end before
+// that connection does, or outlast it.
 
 #include "sim/net/network.hpp"
 #include "sim/net/segment.hpp"
@@ -20,6 +20,8 @@ constexpr sim::Duration kProbeTick = std::chrono::milliseconds(5);
 constexpr sim::Duration kResponseTimeMax = std::chrono::seconds(1);
 // A server may apply a write after its response, so each dense reading is repeated after this time.
 constexpr sim::Duration kApplyTimeMax = std::chrono::milliseconds(500);
+// It ends before a FIN to a paused user is sent again, which would count as another connection.
+constexpr sim::Duration kConfirmationDelay = std::chrono::milliseconds(50);
 constexpr sim::Duration kProbedStartMax = std::chrono::minutes(10);
 // After the dense readings, ever more requests pass between two readings.
 constexpr int kDenseReadings = 32, kReadingsMax = 96;
@@ -121,6 +123,7 @@ class StateProbePhase final : public DeploymentPhase {
   void read() {
     sim::Node& node = *initial_.nodes()[replica_];
     reading_ = std::make_shared<StateReading>();
+    connections_at_reading_ = unanswered_.empty() ? open_connections_ : -1;
     if (!world_.is_up(node.id())) return world_.kernel().stop();
     node.spawn("state command", [this, &node, reading = reading_] {
       read_replica_state(control_, node, initial_.group().replicas->state, kReadingTimeout,
@@ -129,20 +132,35 @@ class StateProbePhase final : public DeploymentPhase {
     wait_until([this] { return reading_->is_over; }, kReadingTimeout, &StateProbePhase::compare);
   }
 
-  void compare() {
+  bool has_changed() const {
     const StateReading& before = initial_.readings()[replica_];
-    const bool has_changed = before.is_success() && reading_->is_success() &&
-                             reading_->text != before.text && !reading_->defect() &&
-                             !reading_->has_refusal();
-    const bool is_in_use = !unanswered_.empty() || open_connections_ > ignored_connections_;
-    if (have_users_ended_ || (has_changed && !is_in_use)) {
-      control_.control_facts().has_probed_state_changed = has_changed;
-      return world_.kernel().stop();
-    }
-    if (has_changed) {
-      have_users_ended_ = true;
-      for (const sim::NodeId user : users_) world_.kill(user);
-      return read_after(2 * kProbeTick);
+    return before.is_success() && reading_->is_success() && reading_->text != before.text &&
+           !reading_->defect() && !reading_->has_refusal();
+  }
+
+  void conclude(bool sees_data) {
+    control_.control_facts().has_probed_state_changed = sees_data;
+    world_.kernel().stop();
+  }
+
+  // A change that ends while the same connections stay open is not due to them either.
+  void confirm_change() {
+    if (have_users_ended_) return conclude(has_changed());
+    if (reading_->is_success() && reading_->text == initial_.readings()[replica_].text &&
+        connections_at_reading_ >= 0 && open_connections_ == connections_at_change_)
+      return conclude(true);
+    have_users_ended_ = true;
+    for (const sim::NodeId user : users_) world_.kill(user);
+    read_after(2 * kProbeTick);
+  }
+
+  void compare() {
+    if (connections_at_change_) return confirm_change();
+    if (has_changed()) {
+      if (connections_at_reading_ >= 0 && connections_at_reading_ <= ignored_connections_)
+        return conclude(true);
+      connections_at_change_ = connections_at_reading_;
+      return read_after(kConfirmationDelay);
     }
     if (reading_->is_success())
       ignored_connections_ = std::max(ignored_connections_, open_connections_);
@@ -162,9 +180,11 @@ class StateProbePhase final : public DeploymentPhase {
   std::set<sim::NodeId> users_;  // The other nodes that have connected to the group.
   std::set<std::pair<sim::NodeId, sim::NodeId>> unanswered_;  // Pairs of a user and a replica.
   int open_connections_ = 0;
-  int ignored_connections_ = 0;            // So many have not changed the output.
-  std::size_t replica_ = 0;                // It has had the latest request.
-  std::shared_ptr<StateReading> reading_;  // Shared with the command's fiber.
+  int ignored_connections_ = 0;               // So many have not changed the output.
+  int connections_at_reading_ = 0;            // At its start; -1 if a request was in flight.
+  std::optional<int> connections_at_change_;  // That value for the first changed reading.
+  std::size_t replica_ = 0;                   // It has had the latest request.
+  std::shared_ptr<StateReading> reading_;     // Shared with the command's fiber.
   int readings_ = 0, skipped_requests_ = 0;
   sim::Duration workload_time_{};
   bool has_begun_ = false;
