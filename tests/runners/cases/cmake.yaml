@@ -159,7 +159,7 @@ in_wrong_folder:
   files:
     CMakeLists.txt: |
       project(cart NONE)
-  expect: not pass  # CTest 3.25 exits with 0 here, and 4.4 with 1.
+  expect: fail  # CTest 4.4 exits with 1 here.
 
 always_will_fail_fixed:
   source: 'common: WILL_FAIL on a test that passes bad input to a program'
