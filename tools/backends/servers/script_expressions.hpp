@@ -6,9 +6,10 @@
 
 namespace ordeal::tools {
 
-/// The words that a statement prints, whatever the values of its variables.
+/// The constant tokens of a statement's output, which do not depend on its variables.
 struct MessageText {
-  /// Of a call, only the first argument is certain to be in the `FAIL:` line.
+  /// If `is_call` is set, uses only the first quoted argument, because the function may print
+  /// the others outside the `FAIL:` line.
   MessageText(const std::string& arguments, bool is_call);
 
   /// Returns true if it has a word other than "FAIL".
