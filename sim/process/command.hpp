@@ -178,6 +178,8 @@ struct HostOptions {
   /// Maps paths below /run to the absolute host folders that appear there, read-only. A run then
   /// does not depend on where those folders are.
   std::map<std::string, std::string> mounts = {};
+  /// Returns true if listings omit the folder with this relative `path` in the `source` of a mount.
+  std::function<bool(const std::string& source, const std::string& path)> is_unlisted = {};
   /// The real processor time that a thread may use between two system calls. The run then ends with
   /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
   Duration spin_limit = std::chrono::seconds(5);

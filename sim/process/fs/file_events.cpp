@@ -17,6 +17,7 @@ std::uint32_t folder_bit(bool is_folder) { return is_folder ? IN_ISDIR : 0; }
 void note_in_folder(FileSystem& file_system, const FolderEntry& entry, std::uint32_t mask,
                     std::uint32_t cookie = 0) {
   entry.folder->modified = entry.folder->changed = timespec_of(file_system.kernel.clock.wall());
+  entry.folder->is_modified = true;
   publish(file_system, *entry.folder, {mask, entry.name, cookie});
 }
 
@@ -76,6 +77,15 @@ FolderEntry folder_entry_at(FileSystem& file_system, const std::string& path) {
           file_system.kernel.sandbox.link_count(status)};
 }
 
+// A ZIP file cannot hold a time before 1980.
+timespec node_time_of(const Sandbox& sandbox, const struct stat& real) {
+  constexpr std::time_t kEarliest = 315'619'200;  // 1980-01-02
+  if (!sandbox.is_project_device(real.st_dev) || real.st_mtim.tv_sec < kEarliest)
+    return real.st_mtim;
+  const std::time_t seconds = real.st_mtim.tv_sec - kProjectTimeShift.count();
+  return seconds < kEarliest ? timespec{kEarliest, 0} : timespec{seconds, real.st_mtim.tv_nsec};
+}
+
 FileRecord& changing_record(FileSystem& file_system, const Descriptor& file) {
   const struct stat real = status_of(file);
   FileRecord& record = file_system.metadata.of(real);
@@ -84,7 +94,7 @@ FileRecord& changing_record(FileSystem& file_system, const Descriptor& file) {
   if (std::exchange(record.has_own_times, true)) return record;
   record.owner = owner_of(file_system, real);
   if (!S_ISREG(real.st_mode)) return record;
-  record.modified = real.st_mtim;
+  record.modified = node_time_of(sandbox, real);
   constexpr int kPinsMax = 2048;  // `chown -R` must not use up the tracer's descriptors.
   if (file_system.metadata.pin_count < kPinsMax)
     record.pin = Descriptor(::open(reopening_path(file).c_str(), O_PATH | O_CLOEXEC));
@@ -121,6 +131,7 @@ void note_file_event(FileSystem& file_system, const Descriptor& file, std::uint3
 void note_birth(FileSystem& file_system, FileRecord& file) {
   file.born = file.accessed = file.modified = file.changed =
       timespec_of(file_system.kernel.clock.wall());
+  file.is_modified = true;
   file.owner = file_system.kernel.scheduler.caller->process.credentials.effective();
 }
 

@@ -39,4 +39,11 @@ void note_removal(FileSystem& file_system, const FolderEntry& removed);
 void note_rename(FileSystem& file_system, const FolderEntry& from, const FolderEntry& to);
 void note_exchange(FileSystem& file_system, const FolderEntry& first, const FolderEntry& second);
 
+/// The files of a project appear this much older than they are, so that they precede the node's
+/// clock; see syscalls/build_times.hpp.
+inline constexpr std::chrono::seconds kProjectTimeShift = std::chrono::years(20);
+
+/// Returns the time of modification on the node of a file from the host.
+timespec node_time_of(const Sandbox& sandbox, const struct stat& real);
+
 }  // namespace ordeal::sim::process

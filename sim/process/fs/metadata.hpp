@@ -26,6 +26,7 @@ struct FileRecord {
   std::weak_ptr<Pipe> fifo = {};  ///< The buffer of a FIFO that is open.
   /// For a file or folder from the host: it has changed, so the times above replace the host's.
   bool has_own_times = false;
+  bool is_modified = false;  ///< For a folder or a link: a program has created or changed it.
   std::optional<Owner> owner = {};  ///< See owner_of().
   /// Keeps a changed file from the host in the kernel's cache. An overlay would otherwise give it
   /// another inode number at a time that depends on the host.

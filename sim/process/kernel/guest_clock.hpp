@@ -2,6 +2,8 @@
 // Defines the clocks that programs read. Their page is shared with all processes of the host, which
 // advance it through the vDSO. The monotonic clock never goes back.
 
+#include <string_view>
+
 #include "sim/node.hpp"
 #include "sim/process/platform/vdso.hpp"
 
@@ -12,6 +14,9 @@ class GuestClock {
   /// The monotonic clock at the start of a run, and the time of day then: 2026-01-01 00:00:00 UTC.
   static constexpr Duration kUptime = std::chrono::seconds(1000);
   static constexpr Duration kEpoch = std::chrono::seconds(1'767'225'600);
+
+  /// Returns true if the executable with this name sees a later time of day; see build_times.hpp.
+  static bool is_ahead_for(std::string_view name) { return name == "make" || name == "gmake"; }
 
   /// Both arguments must outlive this object.
   GuestClock(Node& node, SharedClock& page) : node_(node), page_(page) {}

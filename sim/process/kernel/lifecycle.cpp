@@ -103,7 +103,9 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
           "a new program runs in the first thread of its process");
   std::error_code ignored;
   const auto binary = std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored);
-  kernel.tasks.executables.insert({install_vdso(thread.tracee, kernel.random.bytes(16)), binary});
+  const bool has_own_clock = GuestClock::is_ahead_for(binary.filename().native());
+  kernel.tasks.executables.insert(
+      {install_vdso(thread.tracee, kernel.random.bytes(16), has_own_clock), binary});
   const auto read_list = [&](const char* name) {
     std::vector<std::string> items;
     std::ifstream file(thread.tracee.proc_path(name));

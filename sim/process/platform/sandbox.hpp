@@ -157,6 +157,10 @@ class Sandbox {
   bool clear_volumes() const;
   /// Returns true if the file came from the host, even if a program has changed its copy since.
   bool is_from_host(const struct stat& real) const;
+  /// Returns true for the writable copy of a folder of the host, such as a project.
+  bool is_project_device(dev_t device) const;
+  /// Returns true if this real time of a file is from before the sandbox existed.
+  bool is_created_after(const timespec& time) const;
   /// Returns a number that identifies a file among all parts of the disk.
   ino_t file_id(const struct stat& real) const;
   /// Returns the inode number on the host of a file that came from the image, and otherwise 0.
@@ -186,6 +190,7 @@ class Sandbox {
   FileLayout files_;
   std::vector<DiskPart> disk_parts_;
   dev_t image_device_ = 0;
+  timespec created_{};              // The real time of birth of the disk.
   std::map<dev_t, dev_t> devices_;  // The results of device_number(), by the real number.
 };
 

@@ -60,6 +60,8 @@ void Sandbox::find_devices() {
   const std::string disk =
       "/proc/" + std::to_string(init_) + "/fd/" + std::to_string(kDiskDescriptor);
   devices_.emplace(link_status(disk + "/.").st_dev, kDataDevice);
+  if (struct statx status{}; ::statx(AT_FDCWD, disk.c_str(), 0, STATX_BTIME, &status) == 0)
+    created_ = {status.stx_btime.tv_sec, status.stx_btime.tv_nsec};
   if (has_image()) {
     devices_.emplace(image_device_ = status_of(root_).st_dev, kDataDevice);
     disk_parts_.push_back({"", files_.image, disk + kImageStore, {}, image_device_});
@@ -165,6 +167,15 @@ bool Sandbox::clear_volumes() const {
 
 bool Sandbox::is_from_host(const struct stat& real) const {
   return is_host_device(real.st_dev) || real.st_ino >> kHostInodeBits != 0;
+}
+
+bool Sandbox::is_project_device(dev_t device) const {
+  const auto part = std::ranges::find(disk_parts_, device, &DiskPart::device);
+  return part != disk_parts_.end() && !part->path.empty() && !part->source.empty();
+}
+
+bool Sandbox::is_created_after(const timespec& time) const {
+  return std::pair(time.tv_sec, time.tv_nsec) < std::pair(created_.tv_sec, created_.tv_nsec);
 }
 
 // Several overlays may have the same lower layer, and so the same inode numbers.

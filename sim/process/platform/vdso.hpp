@@ -38,7 +38,7 @@ std::string clock_file_contents();
 
 /// Gives a program that has just been executed this vDSO, the clock file, and 16 `random_bytes` for
 /// AT_RANDOM. Returns the path that was passed to execve(2). Throws std::runtime_error if the
-/// program is not for x86-64.
-std::string install_vdso(Tracee& tracee, const std::string& random_bytes);
+/// program is not for x86-64. If the vDSO `is_hidden`, the program reads the clock by system calls.
+std::string install_vdso(Tracee& tracee, const std::string& random_bytes, bool is_hidden);
 
 }  // namespace ordeal::sim::process

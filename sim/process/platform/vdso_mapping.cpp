@@ -14,13 +14,14 @@ namespace {
 
 // Replaces the kernel's vDSO and random bytes in the auxiliary vector. Returns the path that was
 // passed to execve(2).
-std::string rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_bytes) {
+std::string rewrite_auxiliary_vector(Tracee& tracee, Address vdso,
+                                     const std::string& random_bytes) {
   std::string path;
   for (Address at = find_auxiliary_vector(tracee);; at += sizeof(Elf64_auxv_t)) {
     const auto entry = tracee.get<Elf64_auxv_t>(at);
     if (entry.a_type == AT_NULL) return path;
     if (entry.a_type == AT_EXECFN) path = tracee.read_string(entry.a_un.a_val);
-    if (entry.a_type == AT_SYSINFO_EHDR) tracee.put(at + 8, kVdsoAddress);
+    if (entry.a_type == AT_SYSINFO_EHDR) tracee.put(at + 8, vdso);
     if (entry.a_type == AT_RANDOM) tracee.write(entry.a_un.a_val, random_bytes);
   }
 }
@@ -39,8 +40,8 @@ void map_clock(Tracee& tracee) {
 
 }  // namespace
 
-std::string install_vdso(Tracee& tracee, const std::string& random_bytes) {
-  std::string path = rewrite_auxiliary_vector(tracee, random_bytes);
+std::string install_vdso(Tracee& tracee, const std::string& random_bytes, bool is_hidden) {
+  std::string path = rewrite_auxiliary_vector(tracee, is_hidden ? 0 : kVdsoAddress, random_bytes);
   map_clock(tracee);
   return path;
 }

@@ -8,6 +8,7 @@
 
 #include "sim/process/fs/file_events.hpp"
 #include "sim/process/fs/owners.hpp"
+#include "sim/process/syscalls/build_times.hpp"
 #include "sim/process/syscalls/table.hpp"
 #include "sim/process/system/path_argument.hpp"
 
@@ -76,10 +77,11 @@ Result set_file_times(Call& call, PathArgument path, int flags, const FileTimes&
                   !sets_access ? IN_MODIFY : (sets_modification ? IN_ATTRIB : IN_ACCESS));
   FileRecord& record = call.file_system.metadata.of(status_of(file));
   const auto value = [&](timespec time) {
-    return time.tv_nsec == UTIME_NOW ? record.changed : time;
+    return time.tv_nsec == UTIME_NOW ? record.changed : recorded_time(call, time);
   };
   if (sets_access) record.accessed = value(times[0]);
   if (sets_modification) record.modified = value(times[1]);
+  record.is_modified |= sets_modification;
   return 0;
 }
 

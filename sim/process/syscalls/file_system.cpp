@@ -14,6 +14,7 @@
 #include "sim/process/fs/file_events.hpp"
 #include "sim/process/fs/owners.hpp"
 #include "sim/process/kernel/special_files.hpp"
+#include "sim/process/syscalls/build_times.hpp"
 #include "sim/process/syscalls/nested_calls.hpp"
 #include "sim/process/syscalls/sdk.hpp"
 #include "sim/process/system/call.hpp"
@@ -132,8 +133,9 @@ Result sys_creat(Call& call, Path path, mode_t mode) {
 
 // Replaces the fields that depend on the host or on real time in the `struct stat` at `out`.
 // Regular files of the host keep their time of modification, because caches such as Python's record
-// it.
-Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<File>& file) {
+// it; but see build_times.hpp. `path` may be null.
+Result stat_file(Call& call, Path path, Pointer<struct stat> out,
+                 const std::shared_ptr<File>& file) {
   if (const Result error = call.tracee.execute()) return error;
   const struct stat real = out.get();
   const FileRecord& record = call.file_system.metadata.of(real);
@@ -154,23 +156,24 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
                             S_ISREG(status.st_mode) && real.st_nlink > 0;
   status.st_ino = record.number;
   status.st_blksize = kPageBytes;
-  status.st_atim = is_installed ? real.st_mtim : record.accessed;
-  status.st_mtim = is_installed ? real.st_mtim : record.modified;
-  status.st_ctim = is_installed ? real.st_mtim : record.changed;
+  status.st_mtim = is_installed ? visible_host_time(call, real, path)
+                                : visible_recorded_time(call, real, record);
+  status.st_atim = is_installed ? status.st_mtim : record.accessed;
+  status.st_ctim = is_installed ? status.st_mtim : record.changed;
   out.put(status);
   return 0;
 }
 
-Result sys_stat(Call& call, Path /*path*/, Pointer<struct stat> out) {
-  return stat_file(call, out, nullptr);
+Result sys_stat(Call& call, Path path, Pointer<struct stat> out) {
+  return stat_file(call, path, out, nullptr);
 }
 
 Result sys_fstat(Call& call, Fd descriptor, Pointer<struct stat> out) {
-  return stat_file(call, out, call.file(descriptor));
+  return stat_file(call, {call.tracee, 0}, out, call.file(descriptor));
 }
 
-Result sys_newfstatat(Call& call, Fd folder, Path /*path*/, Pointer<struct stat> out, Flags flags) {
-  return stat_file(call, out, (flags & AT_EMPTY_PATH) != 0 ? call.file(folder) : nullptr);
+Result sys_newfstatat(Call& call, Fd folder, Path path, Pointer<struct stat> out, Flags flags) {
+  return stat_file(call, path, out, (flags & AT_EMPTY_PATH) != 0 ? call.file(folder) : nullptr);
 }
 
 Result sys_statx(Call& call, Fd folder, Path path, Flags flags, Flags wanted,

@@ -64,6 +64,19 @@ std::vector<ListedEntry> entries_from(const Descriptor& folder, off_t begin) {
   return entries;
 }
 
+void omit_unlisted(const Call& call, Fd descriptor, std::vector<ListedEntry>& entries) {
+  const HostOptions& options = call.kernel.options;
+  if (!options.is_unlisted || options.mounts.empty()) return;
+  const std::string folder = call.tracee.path_of(descriptor) + '/';
+  for (const auto& [mount, source] : options.mounts) {
+    if (!folder.starts_with(mount + '/')) continue;
+    std::erase_if(entries, [&](const ListedEntry& each) {
+      return each.type == DT_DIR && each.name != "." && each.name != ".." &&
+             options.is_unlisted(source, folder.substr(mount.size() + 1) + each.name);
+    });
+  }
+}
+
 template <bool kIs64>
 Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
   const Descriptor folder = locate(call, descriptor);
@@ -71,7 +84,8 @@ Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
   off_t position = ::lseek(folder.number(), 0, SEEK_CUR);
   if (!S_ISDIR(status.st_mode) || position < 0) return call.tracee.execute();  // It fails.
   if (position >= kEndOfFolder) return 0;
-  const std::vector<ListedEntry> entries = entries_from(folder, position);
+  std::vector<ListedEntry> entries = entries_from(folder, position);
+  omit_unlisted(call, descriptor, entries);
   std::string bytes;
   std::size_t complete = 0;  // Entries with the same position must be returned together.
   for (std::size_t i = 0; i < entries.size() && bytes.size() <= size; ++i) {

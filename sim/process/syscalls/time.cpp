@@ -9,6 +9,7 @@
 
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/kernel/special_files.hpp"
+#include "sim/process/syscalls/build_times.hpp"
 #include "sim/process/syscalls/table.hpp"
 #include "sim/process/system/call.hpp"
 #include "sim/process/system/futex_operations.hpp"
@@ -52,7 +53,8 @@ timeval timeval_of(const timespec& time) { return {time.tv_sec, (time.tv_nsec + 
 timespec from_timeval(const timeval& time) { return {time.tv_sec, time.tv_usec * 1000}; }
 
 Result sys_clock_gettime(Call& call, clockid_t clock, Pointer<timespec> out) {
-  out.put(timespec_of(read_clock(call, clock)));
+  out.put(
+      timespec_of(clock == CLOCK_REALTIME ? visible_wall_clock(call) : read_clock(call, clock)));
   return 0;
 }
 
@@ -63,7 +65,7 @@ Result sys_clock_getres(Call& call, clockid_t clock, Pointer<timespec> out) {
 }
 
 Result sys_gettimeofday(Call& call, Pointer<timeval> out, Pointer<struct timezone> zone) {
-  const timespec now = timespec_of(call.kernel.clock.wall());
+  const timespec now = timespec_of(visible_wall_clock(call));
   out.put(timeval{now.tv_sec, now.tv_nsec / 1000});
   zone.put({0, 0});
   return 0;

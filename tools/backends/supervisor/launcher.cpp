@@ -9,6 +9,7 @@
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/comma_list.hpp"
 
 namespace ordeal::tools {
@@ -51,6 +52,18 @@ bool is_in_replaced_folder(const fs::path& file) {
   return folder == "/tmp/" || folder.starts_with("/data/") || folder.starts_with("/dev/");
 }
 
+// These folders change between a run and its replay. A project may have code under the same names.
+bool is_folder_of_ordeal(const std::string& source, const std::string& path) {
+  std::error_code ignored;
+  const fs::path folder = fs::path(source) / path;
+  const auto is_foreign = [&](const fs::directory_entry& entry) {
+    return entry.is_regular_file(ignored) && entry.path().extension() != ".yaml";
+  };
+  return fs::exists(folder / kDatabaseFile, ignored) ||
+         ((path == "runs" || path == "regressions") &&
+          std::ranges::none_of(fs::directory_iterator(folder, ignored), is_foreign));
+}
+
 }  // namespace
 
 bool is_host_file(const std::string& path) {
@@ -82,6 +95,7 @@ Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, F
   std::error_code ignored;
   if (!source_root.empty())
     options_.mounts[kSourceRootMount] = source_root_ = fs::canonical(source_root, ignored);
+  options_.is_unlisted = &is_folder_of_ordeal;
   options_.owns_process = true;
   options_.visible_paths = search_path().visible_paths;
   for (const std::vector<std::string>& arguments : command_lines) {
