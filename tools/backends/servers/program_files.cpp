@@ -56,9 +56,22 @@ bool may_be_relative_file(const Arguments& line, const std::string& argument) {
   return !argument.starts_with('/') && !(&argument == &line.front() && is_in_search_path(argument));
 }
 
-// Like relative_file(), but the result cannot be taken for a program in PATH.
-std::string file_argument(const std::filesystem::path& file, const std::filesystem::path& folder) {
-  const std::string path = relative_file(file, folder);
+// Returns the path from `folder` to the `file` that is relative to `origin`. It keeps the links on
+// the way down to that file, which a build may point elsewhere, and cannot be taken for a program
+// in PATH.
+std::string file_argument(std::filesystem::path origin, const std::filesystem::path& file,
+                          const std::filesystem::path& folder) {
+  std::filesystem::path descent;
+  for (const std::filesystem::path& part : file) {
+    descent /= part;
+    if (part == "..") origin /= std::exchange(descent, {});
+  }
+  std::error_code ignored;
+  const auto real = [&](const std::filesystem::path& each) {
+    return std::filesystem::weakly_canonical(std::filesystem::absolute(each / "."), ignored);
+  };
+  const std::string path =
+      (real(origin) / descent).lexically_normal().lexically_relative(real(folder));
   return is_in_search_path(path) ? "./" + path : path;
 }
 
@@ -197,7 +210,7 @@ void locate_program_files(Deployment& deployment, const std::filesystem::path& f
       std::error_code ignored;
       if (std::filesystem::is_regular_file(folder / path, ignored) &&
           may_be_relative_file(line, path))
-        files.push_back(path = file_argument(folder / path, "."));
+        files.push_back(path = file_argument(folder, path, "."));
     }
   });
   if (!files.empty() && deployment.source_root.empty())
@@ -215,7 +228,7 @@ void relocate_program_files(Deployment& deployment, const std::filesystem::path&
   visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
     for (std::string& path : line) {
       if (is_host_file(path) && may_be_relative_file(line, path))
-        path = file_argument(path, folder);
+        path = file_argument(".", path, folder);
     }
   });
 }

@@ -6,6 +6,7 @@
 #include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
+#include "tools/core/support/folder_draft.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -34,6 +35,20 @@ std::string text_of(const CounterexampleFile& found, const std::string& referenc
          counted(found.counterexample.runs, "run") + " that were tried\n";
 }
 
+// `sim keep @last` must keep this run, and not an earlier one.
+void make_latest(const ReferencedRun& run, const std::filesystem::path& runs) {
+  namespace fs = std::filesystem;
+  if (run.stored) {
+    std::ignore = update_latest_link(fs::weakly_canonical(fs::absolute(runs)),
+                                     fs::weakly_canonical(fs::absolute(folder_of_run(run))));
+  } else {
+    std::error_code ignored;
+    fs::create_directories(runs, ignored);
+    const std::string file = fs::absolute(run.scenario.file).lexically_normal();
+    std::ignore = replace_symlink(runs / kLatestLink, file + '@' + std::to_string(run.seed));
+  }
+}
+
 }  // namespace
 
 Result<ExitCode> cmd_shrink(const Invocation& call) {
@@ -44,12 +59,7 @@ Result<ExitCode> cmd_shrink(const Invocation& call) {
   const std::string file = call.value(flag::kOutput).value_or("");
   const CounterexampleFile found =
       ORDEAL_TRY(shrink_to_file(run, reference, file, flags, call.env));
-  if (run.stored) {  // `sim keep @last` must keep this run.
-    namespace fs = std::filesystem;
-    std::ignore = update_latest_link(
-        fs::weakly_canonical(fs::absolute(runs_folder(call.value(flag::kRunsDir), call.env))),
-        fs::weakly_canonical(fs::absolute(folder_of_run(run))));
-  }
+  make_latest(run, runs_folder(call.value(flag::kRunsDir), call.env));
   call.env.out << (call.has(flag::kJson)
                        ? json_document("sim-shrink", counterexample_json(found))
                        : for_terminal(call.out_style(),

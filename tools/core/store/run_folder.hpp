@@ -35,7 +35,8 @@ inline constexpr const char* kHtmlReportFile = "report.html";
 /// The name of the counterexample file in a run's directory.
 inline constexpr const char* kCounterexampleFile = "minimal.yaml";
 
-/// Entries of runs/ that are not the folder of a scenario.
+/// Entries of runs/ that are not the folder of a scenario. For a run that has no folder, the target
+/// of the link is its reference "/FILE@SEED".
 inline constexpr const char* kLatestLink = "latest";
 inline constexpr const char* kDatabaseFile = "campaign.sqlite";
 inline constexpr const char* kCampaignsFolder = "campaigns";

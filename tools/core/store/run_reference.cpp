@@ -107,6 +107,9 @@ Result<RunReference> find_reference(const std::string& text, const fs::path& run
     return no_run("the name of a run is empty; a run is named SCENARIO@SEED, or @last");
   if (text == "@last") {
     if (is_run(runs / kLatestLink)) return RunReference{permanent_path(runs / kLatestLink), "", {}};
+    std::error_code not_a_link;
+    const fs::path unsaved = fs::read_symlink(runs / kLatestLink, not_a_link);
+    if (unsaved.is_absolute()) return find_reference(unsaved, runs, shared);
     return no_run("no run is kept in " + runs.string() + " yet");
   }
   if (is_run(text)) return RunReference{permanent_path(text), "", {}};
