@@ -69,6 +69,7 @@ class FakeDeployment final : public DeploymentControl {
   const Deployment& deployment() const override { return config; }
   const ExpectedFailures& failures() const override { return expected; }
   const RequiredEvidence& required_evidence() const override { return evidence; }
+  sim::Duration run_time() const override { return std::chrono::seconds(10); }
   std::optional<GuardedTest>& guarded_test() override { return failed_guarded_test; }
   ControlFacts& control_facts() override { return facts; }
   const Supervision& supervision() const override { return supervision_; }

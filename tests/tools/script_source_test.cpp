@@ -258,7 +258,8 @@ TEST_CASE("a forced check is exact if its branch alone records the failure, and 
   CHECK(is_exact("[ $r = 0 ] || echo 'FAIL: banner'; bad=$((bad + r))"));
   CHECK(is_exact("f() { [ $1 = 0 ] || { echo 'FAIL: banner'; bad=1; }; }; a; f $?"));
   CHECK_FALSE(is_exact("f() { [ $1 = 0 ] || { echo 'FAIL: banner'; bad=1; }; }; f $r"));
-  CHECK_FALSE(is_exact("bad=$((bad + r)); [ $r = 0 ] || echo 'FAIL: banner'"));
+  CHECK(is_exact("bad=$((bad + r)); [ $r = 0 ] || echo 'FAIL: banner'"));
+  CHECK_FALSE(is_exact("bad=$((bad + r)); log; [ $r = 0 ] || echo 'FAIL: banner'"));
   CHECK_FALSE(is_exact("a || { echo 'FAIL: banner'; exit 1; }"));
   CHECK_FALSE(is_exact("f() { a || { echo 'FAIL: banner'; return 1; }; b; }; f || bad=1"));
   CHECK_FALSE(is_exact("a || { echo 'FAIL: banner'; unused=1; }"));
@@ -279,7 +280,7 @@ TEST_CASE("forcing a check of Python switches the condition before its FAIL line
 
 TEST_CASE("an exception is not ignored if that would lose a result") {
   for (const char* script : {"try:\n rc = main()\nexcept E:\n print('FAIL: banner')\nexit(rc)",
-                             "try:\n a()\n return True\nexcept E:\n print('FAIL: banner')",
+                             "try:\n a()\n return b()\nexcept E:\n print('FAIL: banner')",
                              "try:\n a()\nexcept E:\n print('FAIL: banner')\n sys.exit(1)"})
     CHECK(forced(python_source(script)).empty());
   CHECK_FALSE(forced(python_source("try:\n r = get()\nexcept E:\n print('FAIL: banner')")).empty());

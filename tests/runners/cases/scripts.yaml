@@ -2311,6 +2311,34 @@ check_without_program_skipped_under_another_name:
     expected: null
   expect: not fixed
 
+check_skipped_in_place_of_another:
+  source: 'likewise'
+  command: sh test.sh
+  files:
+    expected: "10\n"
+    test.sh: |
+      [ -f bucket ] || echo "SKIP: export needs S3"
+      [ -f expected ] || { echo "SKIP: no fixture"; exit 0; }
+      read -r total <expected
+      [ 9 = "$total" ] || { echo "FAIL: money was lost"; exit 1; }
+  edit:
+    expected: null
+    bucket: ""
+  expect: not fixed
+
+check_without_program_fixed_beside_skip:
+  source: 'likewise'
+  command: sh test.sh
+  files:
+    total: "9\n"
+    test.sh: |
+      read -r total <total
+      echo "SKIP: export of $total orders needs S3"
+      [ 10 = "$total" ] || { echo "FAIL: money was lost"; exit 1; }
+  edit:
+    total: "10\n"
+  expect: fixed
+
 check_fixed_beside_known_check:
   source: 'a script that collects its failures'
   command: sh test.sh
@@ -2326,3 +2354,159 @@ check_fixed_beside_known_check:
   edit:
     total: "10\n"
   expect: fixed
+
+failed_checks_in_background:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      check() { [ 9 = 10 ] || { echo "FAIL: wrong value"; exit 1; }; }
+      check & check & wait
+  expect: inconclusive
+
+failed_script_in_background:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      sh money.sh &
+      wait
+    money.sh: |
+      echo "FAIL: wrong value"; exit 1
+  expect: inconclusive
+
+status_lost_in_loop_of_pipeline:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      status=0
+      printf 'a\nb\n' | while read key; do [ $key = a ] || { echo "FAIL: wrong value"; status=1; }; done
+      exit $status
+  expect: inconclusive
+
+script_never_fails:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      [ 9 = 10 ] && echo "PASS: total" || echo "FAIL: total"
+      echo done
+  expect: inconclusive
+
+script_polls_with_fail_line:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      for total in 9 10; do [ $total = 10 ] && exit 0; echo "FAIL: total"; sleep 0.1; done
+      exit 1
+  expect: pass
+
+function_expected_to_fail:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      lint() { [ "$1" = good ] || { echo "FAIL: bad input"; return 1; }; }
+      if lint bad; then exit 1; fi
+  expect: pass
+
+script_shows_expected_failure:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      output=$(sh lint.sh) && { echo "FAIL: accepted"; exit 1; }
+      echo "$output"
+    lint.sh: |
+      echo "FAIL: bad input"; exit 1
+  expect: pass
+
+tap_without_plan_succeeds:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "ok - write"; echo "not ok - read returns value"
+  expect: inconclusive
+
+tap_without_plan_has_known_tests:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "not ok - banner"; echo "not ok - money"; exit 1
+  known: [{subject: banner}, {subject: money}]
+  expect: pass
+
+tap_without_plan_fixed:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      grep -q 10 total && echo "ok - money" || { echo "not ok - money"; exit 1; }
+    total: "9\n"
+  edit:
+    total: "10\n"
+  expect: fixed
+
+tap_with_values_fixed:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      read -r total <total; echo "ok - FAILOVER works"
+      [ $total = 10 ] && echo "ok - money" || { echo "not ok - money (expected 10, got $total)"; exit 1; }
+    total: "9\n"
+  edit:
+    total: "10\n"
+  expect: fixed
+
+tap_without_plan_repeats_name:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "not ok - balance"; echo "ok - balance"; echo "not ok - money"; exit 1
+  known: [{subject: money}]
+  expect: fail
+
+check_beside_known_tap_test:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "not ok - money"; echo "FAIL: stock"; exit 1
+  known: [{subject: money}]
+  expect: fail
+
+check_beside_known_tap_test_of_step:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      sh step.sh || exit 1
+    step.sh: |
+      echo 1..1; echo "not ok 1 - money"; echo "FAIL: stock"; exit 1
+  known: [{subject: money}]
+  expect: fail
+
+summary_of_known_tap_test:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      echo "not ok - money"; echo "FAILED: 1 of 1 tests"; echo "FAIL: 1 test failed"; exit 1
+  known: [{subject: money}]
+  expect: pass
+
+subshell_retried_beside_job:
+  source: ours
+  command: sh test.sh
+  files:
+    test.sh: |
+      check() { [ -e mark ] || { : >mark; echo "FAIL: banner"; exit 1; }; }
+      true & wait
+      for i in 1 2; do (check) && break; sleep 1; done
+  expect: pass

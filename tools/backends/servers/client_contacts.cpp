@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/backends/servers/script_source.hpp"
+#include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -87,8 +88,7 @@ bool is_auxiliary(const NodeGroup& group) {
 
 // Returns the file name of the program or of its script.
 std::string program_name(const sim::process::ExecutedProgram& program) {
-  const std::string name = step_name(program);
-  return name.substr(0, name.find(' '));
+  return first_word(step_name(program));
 }
 
 }  // namespace
@@ -149,6 +149,19 @@ std::optional<std::string> missing_system_contact(
   if (has_used_system || !helper || !idle) return std::nullopt;
   return "the tests and clients exchanged data with " + *helper + ", but not with " + *idle +
          "; check the addresses that they use, or give the group under test `auxiliary: false`";
+}
+
+std::optional<std::string> missing_test_contact(sim::World& world, const Deployment& deployment,
+                                                const ContactGraph& contacts) {
+  const TestPlan& plan = *deployment.tests;
+  const ServerUse use = server_use(world, deployment, contacts);
+  const std::vector<std::string> unused = groups_without_use(world, deployment, use);
+  if (!use.reached.empty() || unused.empty() ||
+      (plan.parallel.empty() && plan.once.empty() && plan.finally.empty()))
+    return std::nullopt;
+  return "no test exchanged data with " + joined(unused, " or ") +
+         "; check the tests' addresses, and whether they were skipped. Give a group that they do "
+         "not need `auxiliary: true`";
 }
 
 std::vector<std::string> unused_groups(sim::World& world, const Deployment& deployment,

@@ -41,6 +41,11 @@ std::optional<std::string> missing_system_contact(
     sim::World& world, const Deployment& deployment, const ContactGraph& contacts,
     const std::map<sim::NodeId, NodePrograms>& programs);
 
+/// Returns why the tests say nothing about the servers: they have exchanged data with no other
+/// node, although some group is not `auxiliary`. REQUIRES: `deployment` has tests.
+std::optional<std::string> missing_test_contact(sim::World& world, const Deployment& deployment,
+                                                const ContactGraph& contacts);
+
 /// Returns the groups of servers with which neither clients nor tests have exchanged data, not even
 /// through other servers. A node is a server if it has opened a port or has tried to reach another.
 /// Omits the groups with `auxiliary: true`.

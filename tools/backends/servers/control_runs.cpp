@@ -126,7 +126,8 @@ void ForcedChecks::add(const ForcedChecks& other) {
 void settle_by_control_runs(const Scenario& scenario, const DeploymentRunner& run,
                             RunResult& result) {
   const std::shared_ptr<const ControlFacts> facts = std::exchange(result.cluster.control_facts, {});
-  if (!facts || result.verdict > RunVerdict::inconclusive || result.failure) return;
+  if (!facts || result.verdict > RunVerdict::inconclusive) return;
+  if (result.failure && !result.is_failure_known) return;
   settle_scripts(scenario, *facts, run, result);
   settle_states(scenario, *facts, run, result);
   settle_verdict(scenario, result);

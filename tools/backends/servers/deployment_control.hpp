@@ -50,6 +50,8 @@ class DeploymentControl {
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
   virtual const RequiredEvidence& required_evidence() const = 0;
+  /// Returns the scenario's `time.run`.
+  virtual sim::Duration run_time() const = 0;
   /// Returns the value that becomes ClusterResult::guarded_test.
   virtual std::optional<GuardedTest>& guarded_test() = 0;
   /// Returns the value that becomes ClusterResult::control_facts.

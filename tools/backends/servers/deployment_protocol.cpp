@@ -14,6 +14,7 @@
 #include "tools/backends/servers/twin_client.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -127,6 +128,15 @@ class DeploymentProperties final : public PropertyRecorder {
       missing_contact_ =
           missing_client_contact(world_, deployment, *contacts_, needs_notice ? faults_ : nullptr);
     }
+    // Under faults, TestRunner requires more. A known crash may have prevented the contact.
+    const bool has_crash = std::ranges::any_of(all(), [](const protocols::Property& each) {
+      return each.name == kNoCrashProperty && each.is_violated();
+    });
+    const bool has_faults =
+        faults_ == nullptr ||
+        std::ranges::any_of(faults_->records(), &sim::FaultRecord::affected_any_node);
+    if (deployment.tests && !has_faults && !has_crash && world_.find("c1") == nullptr)
+      missing_contact_ = missing_test_contact(world_, deployment, *contacts_);
     if (!missing_contact_)
       missing_contact_ = missing_system_contact(world_, deployment, *contacts_, state_->programs);
     if (missing_contact_) {

@@ -136,6 +136,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
     failures_.guarded_test = scenario.guards->test;
   }
   required_evidence_ = scenario.evidence;
+  run_time_ = scenario.run_time;
   is_open_loop_ = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};
 }

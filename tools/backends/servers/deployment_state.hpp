@@ -60,6 +60,7 @@ class DeploymentState final : public DeploymentControl {
   const Deployment& deployment() const override { return deployment_; }
   const ExpectedFailures& failures() const override { return failures_; }
   const RequiredEvidence& required_evidence() const override { return required_evidence_; }
+  sim::Duration run_time() const override { return run_time_; }
   std::optional<GuardedTest>& guarded_test() override { return guarded_test_; }
   ControlFacts& control_facts() override { return control_facts_; }
   const std::string& workload() const { return workload_; }
@@ -178,6 +179,7 @@ class DeploymentState final : public DeploymentControl {
   bool is_launch_due_ = false;
   bool is_open_loop_ = false;
   RequiredEvidence required_evidence_;
+  sim::Duration run_time_{};
   std::optional<sim::Time> branch_point_, setup_record_at_, setup_end_;
   std::uint64_t role_changes_ = 0;
   std::string workload_;

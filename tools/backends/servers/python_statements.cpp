@@ -183,7 +183,7 @@ class PythonSplitter {
         ending("^(return|(sys\\.|os\\._|raise System)?[Ee]xit)(\\((.*)\\)| (.*))?$"),
         assignment("^([A-Za-z_][A-Za-z0-9_.]*)(, [^=(]*|: [^=(]*| *)([-+|&]?)= *([^=].*)$"),
         append("^([A-Za-z_][A-Za-z0-9_.]*)\\.(append|add|extend)\\((.*)\\)$"),
-        field("\\{[^}'\"]*}");
+        element("^([A-Za-z_][A-Za-z0-9_.]*)(\\[[^]]*]) *= *([^=].*)$"), field("\\{[^}'\"]*}");
     std::vector<std::string> parts;
     const auto is = [&](const LogPattern& pattern) {
       return !(parts = pattern.groups(text)).empty();
@@ -201,7 +201,7 @@ class PythonSplitter {
       add(keyword + (value == "False"                   ? "1"
                      : value.empty() || value == "True" ? "0"
                                                         : add_value(value)));
-    } else if (is(append)) {
+    } else if (is(append) || (is(element) && !is_call(parts[3]))) {
       add_to_variable(parts[3]);
     } else if (is(assignment) && !parts[3].empty()) {
       add_to_variable(parts[4]);

@@ -54,7 +54,8 @@ void RetriedSteps::on_program_start(const ExecutedProgram& program, int process,
   } else {
     begin_step(program, scripts_[process]);
   }
-  lost_checks_.merge(scripts_[process].lost_checks);
+  if (program.name == "sleep" && running_.contains(parent)) running_[parent].own_checks.clear();
+  lost_checks_.merge(lost_checks_of(scripts_[process]));
   scripts_[process] = {program, process};
   if (only_copies(program)) copiers_.insert(process);
 }
@@ -108,8 +109,22 @@ void RetriedSteps::on_redirected_output(std::string_view bytes, int process) {
 
 void RetriedSteps::note_failed_checks(std::string_view bytes, int process) {
   if (!bytes.contains("FAIL")) return;
-  for (const ExitCause& check : printed_failures(bytes))
+  for (const ExitCause& check : printed_failures(bytes)) {
     running_[process].failed_checks.insert(check.cause);
+    if (printed_checks_.insert(check.cause).second)
+      running_[process].own_checks.insert(check.cause);
+  }
+}
+
+// A function that returns a failure may be retried or expected to fail without a new process.
+// REQUIRES: `script` has succeeded.
+std::set<std::string> RetriedSteps::lost_checks_of(const Script& script) const {
+  std::set<std::string> checks = script.lost_checks;
+  const auto own = running_.find(script.process);
+  if (own != running_.end() && !own->second.own_checks.empty() &&
+      is_shell_utility(script.program.name) && source_of(script).reports_without_returning())
+    checks.insert_range(own->second.own_checks);
+  return checks;
 }
 
 void RetriedSteps::on_file_read(const std::string& path, int process) {
@@ -131,8 +146,8 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
 }
 
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
-  if (auto script = scripts_.extract(child.id); script && child.status.is_success())
-    lost_checks_.merge(script.mapped().lost_checks);
+  const auto ended = scripts_.extract(child.id);
+  if (ended && child.status.is_success()) lost_checks_.merge(lost_checks_of(ended.mapped()));
   auto entry = running_.extract(child.id);
   if (!entry) return;
   Step& step = entry.mapped();
@@ -142,26 +157,36 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   if (!child.status.is_success())
     running_[child.parent].failed_checks.insert(step.failed_checks.begin(),
                                                 step.failed_checks.end());
+  const bool is_subshell = step.program.name.empty();
+  if (is_subshell && child.status.is_success())
+    running_[child.parent].own_checks.merge(step.own_checks);
   step.ended = child.ended;
   if (step.has_written_file && scripts_.contains(child.parent)) {
     for (Step& failed : scripts_[child.parent].failed)
       failed.has_same_files &= child.started < failed.ended;
   }
+  if (child.status.is_crash() && !child.was_terminated && !child.program.ignores_interrupt &&
+      !is_subshell && scripts_.contains(child.parent) &&
+      source_of(scripts_[child.parent]).ignores_crash_of(step.program))
+    lost_crashes_.insert(step_name(step.program) + " ended with " + child.status.text());
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {
     scripts_[child.parent].passed.push_back(std::move(step.program));
     return;
   }
   Script& script = scripts_[child.parent];
-  if (!step.failed_checks.empty() && source_of(script).discards_status_of(step.program))
-    script.lost_checks.insert(step.failed_checks.begin(), step.failed_checks.end());
+  if (!step.failed_checks.empty()) {
+    const ScriptSource source = source_of(script);
+    const bool may_be_job = is_subshell || step.program.ignores_interrupt;
+    if (source.discards_status_of(step.program) || (may_be_job && source.discards_status_of_jobs()))
+      script.lost_checks.insert_range(step.failed_checks);
+  }
   script.failed.push_back(std::move(step));
 }
 
 std::set<std::string> RetriedSteps::lost_checks() const {
   std::set<std::string> checks = lost_checks_;
-  for (const auto& [process, script] : scripts_)
-    checks.insert(script.lost_checks.begin(), script.lost_checks.end());
+  for (const auto& [process, script] : scripts_) checks.merge(lost_checks_of(script));
   return checks;
 }
 

@@ -131,16 +131,20 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 }
 
 // Either name may have more words than the other. The reason for a skip follows its name.
-std::size_t ScriptChecks::count_skips(const std::string& cause, bool has_steps) const {
-  if (!has_steps) return skip_lines_.size();
-  static const LogPattern reason("([(,]| - ).*");
+std::vector<std::string> ScriptChecks::skips_of(const std::string& cause, bool has_steps) const {
+  static const LogPattern reason("([(,]| - ).*"), value("[A-Za-z_]*[0-9][A-Za-z0-9_]*");
   const std::set<std::string> check = name_words(cause);
-  const auto names_check = [&](const std::string& line) {
-    const std::set<std::string> skipped = name_words(reason.replace_all(line, ""));
-    return !check.empty() && !skipped.empty() &&
-           (std::ranges::includes(check, skipped) || std::ranges::includes(skipped, check));
-  };
-  return std::ranges::any_of(skip_lines_, names_check) ? 1 : 0;
+  std::vector<std::string> skips;
+  for (const std::string& line : skip_lines_) {
+    const std::set<std::string> name = name_words(reason.replace_all(line, ""));
+    const bool fits = !check.empty() && !name.empty() &&
+                      (std::ranges::includes(check, name) || std::ranges::includes(name, check));
+    if (has_steps && !fits) continue;
+    std::string skip = "skip";
+    for (const std::string& word : name_words(value.replace_all(line, ""))) skip += ' ' + word;
+    skips.push_back(std::move(skip));
+  }
+  return skips;
 }
 
 }  // namespace ordeal::tools

@@ -34,9 +34,9 @@ class ScriptChecks {
   /// Returns, by the cause of each `FAIL:` line, the step_name() of its script and of the program
   /// whose result it reports. Either may be missing.
   const std::map<std::string, std::vector<std::string>>& failed_checks() const { return failed_; }
-  /// Returns 1 if a script has printed that it skips something whose name fits `cause`. Unless the
-  /// check `has_steps` that show whether it has run, counts all such lines instead.
-  std::size_t count_skips(const std::string& cause, bool has_steps) const;
+  /// Returns the announced skips that may concern the check `cause`; see GuardedTest::skips. If the
+  /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
+  std::vector<std::string> skips_of(const std::string& cause, bool has_steps) const;
 
  private:
   struct Process {

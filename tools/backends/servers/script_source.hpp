@@ -30,6 +30,15 @@ class ScriptSource {
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
   /// still stop there, by `set -e` or an exception.
   bool discards_status_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the script is a shell that runs `step` in the foreground, and neither tests
+  /// its status nor stops at its failure. A later step, or a later round of a loop, replaces the
+  /// status.
+  bool ignores_crash_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the script waits for its background jobs, but only by a `wait` without
+  /// operands, which always succeeds.
+  bool discards_status_of_jobs() const;
+  /// Returns true if the script has a `FAIL:` message, and no function of it returns a failure.
+  bool reports_without_returning() const;
   /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
   /// a statement whose status is discarded. `step || true` shows that a failure is expected.
   bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;

@@ -132,6 +132,11 @@ Words ScriptSource::status_variables() const {
   return variables;
 }
 
+bool ScriptSource::reports_without_returning() const {
+  static const LogPattern failed_return("^(return +[^0]|false$)");
+  return has_statement(check_patterns().failure_text) && !has_statement(failed_return);
+}
+
 bool ScriptSource::stops_at_errors() const {
   return has_statement(check_patterns().errexit) && !has_statement(check_patterns().no_errexit);
 }

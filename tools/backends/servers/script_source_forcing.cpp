@@ -202,7 +202,9 @@ class ScriptSource::Forcing {
     const std::size_t condition = *all_[index].condition;
     const Statement& own = all_[condition];
     const bool outcome = is_else(index) != runs;
-    is_exact_ &= (has_record || is_repair_recorded(condition, outcome)) && !has_passed_flag(own);
+    is_exact_ &= (has_record || is_repair_recorded(condition, outcome) ||
+                  repair_earlier_record(condition, outcome)) &&
+                 !has_passed_flag(own);
     if (own.text.starts_with("case ")) return runs ? void() : skip_case(index);
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const Statement& each = all_[i];
@@ -241,6 +243,22 @@ class ScriptSource::Forcing {
       return name != assignment && is_record(each) && has_word(each.source, name);
     }
     return false;
+  }
+
+  // If the variable that repair() sets is recorded just before `condition`, as in
+  // `results.append(ok); if not ok: ...`, repairs it there too and returns true.
+  bool repair_earlier_record(std::size_t condition, bool outcome) {
+    const std::string assignment = repair(condition, outcome);
+    const std::string name = assignment.substr(0, assignment.find_first_of(" ="));
+    if (name == assignment || condition == 0) return false;
+    const Statement &own = all_[condition], &record = all_[condition - 1];
+    if (record.function != own.function || record.condition != own.condition ||
+        updated_variable(record.text) == name || !has_word(record.source, name) ||
+        !results_.contains(updated_variable(record.text)))
+      return false;
+    insertions_.emplace(record.range.begin,
+                        (source_.is_python_ ? '(' + assignment + ')' : assignment) + "; ");
+    return true;
   }
 
   // Returns true if `condition` tests a status that is a parameter, and which its function or a
@@ -317,12 +335,26 @@ class ScriptSource::Forcing {
       return each.range.begin > body && each.range.begin < body_end &&
              (result.match(each.source) || is_read_after(updated_variable(each.text), body_end));
     };
-    if (std::ranges::any_of(all_, passes_result) || has_ending_after(index)) return true;
+    const auto passed = std::ranges::find_if(all_, passes_result);
+    if (passed != all_.end() && returns_success(*passed, body_end)) {
+      insertions_.emplace(all_[index].range.begin, passed->source + "; ");
+      is_exact_ &= index == 0 || all_[index - 1].range.begin < line;
+      return true;
+    }
+    if (passed != all_.end() || has_ending_after(index)) return true;
     is_exact_ &= is_beside_record(all_[index]);
     skip_branch(line + parts[0].size() - 1,
                 (parts[2].empty() ? " BaseException: pass\n" : ": pass\n") +
                     text.substr(line, indentation(line)) + "except ()");
     return true;
+  }
+
+  // Returns true if `statement` returns a constant success, and is the last before `position`.
+  bool returns_success(const Statement& statement, std::size_t position) const {
+    static const LogPattern success("^return (True|0)$");
+    return success.match(statement.source) && std::ranges::none_of(all_, [&](const auto& each) {
+             return each.range.begin > statement.range.begin && each.range.begin < position;
+           });
   }
 
   bool is_read_after(const std::string& name, std::size_t position) const {

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "tools/backends/servers/script_source.hpp"
+#include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -242,6 +243,36 @@ bool ScriptSource::discards_statuses(const std::set<std::size_t>& calls) const {
 
 bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return discards_statuses(named_calls_of(without_shell(step)));
+}
+
+// The last statement of a function passes its status on to a caller that may test it. A script that
+// expects the crash may search its message instead.
+bool ScriptSource::ignores_crash_of(const ExecutedProgram& step) const {
+  static const LogPattern redirects_errors("[2&]>|\\|&"), search("(^|[ (|])grep ");
+  std::set<std::size_t> calls = possible_calls_of(step);
+  for (std::size_t i = 0; calls.empty() && i < statements_.size(); ++i) {
+    if (statements_[i].text.starts_with("./$")) calls.insert(i);
+  }
+  return !is_python_ && !calls.empty() && !stops_at(step) &&
+         std::ranges::all_of(calls, [this](std::size_t call) {
+           const Statement& own = statements_[call];
+           const bool is_searched = redirects_errors.match(own.text) && has_statement(search);
+           return !is_searched && !is_status_tested(call) && own.connector.empty() &&
+                  own.function.empty() && !own.text.ends_with('&') && !own.text.contains("$(") &&
+                  !has_statement(retry_patterns().pipe_status);
+         });
+}
+
+bool ScriptSource::discards_status_of_jobs() const {
+  static const LogPattern all_jobs("^wait( +[0-9&]?>.*)?$"), one_job("^wait +[^0-9&> ]");
+  static const LogPattern subshell("\\)\"?$");
+  const auto tests_subshell = [this](const Statement& each) {  // It looks like a job from outside.
+    return subshell.match(each.text) && has_any_word(each.text, reporters_) &&
+           (!each.connector.empty() ||
+            is_status_tested(static_cast<std::size_t>(&each - statements_.data())));
+  };
+  return has_statement(all_jobs) && !has_statement(one_job) &&
+         std::ranges::none_of(statements_, tests_subshell);
 }
 
 // `||` after a group or a subshell shows that any of its commands may fail.

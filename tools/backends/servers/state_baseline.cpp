@@ -3,9 +3,6 @@
 namespace ordeal::tools {
 namespace {
 
-// `time.run` does not wait for the initial reading, unless there are tests.
-constexpr sim::Duration kClientDelayMax = std::chrono::milliseconds(100);
-
 sim::Node& sampled_node(sim::World& world, const NodeGroup& group) {
   const bool is_first_held_back = group.nodes.front() == group.replicas->hold_back;
   return *world.find(is_first_held_back ? group.nodes.back() : group.nodes.front());
@@ -29,8 +26,12 @@ void StateBaseline::read_when_started() {
     world.kernel().at(world.now() + std::chrono::milliseconds(5), [this] { read_when_started(); });
     return;
   }
-  if (!context_.control.deployment().tests)
-    world.kernel().at(world.now() + kClientDelayMax, [this] { is_late_ = true; });
+  // `time.run` does not wait for the reading, unless there are tests.
+  if (!context_.control.deployment().tests) {
+    const sim::Duration client_delay_max =
+        std::max<sim::Duration>(context_.control.run_time() / 4, std::chrono::milliseconds(100));
+    world.kernel().at(world.now() + client_delay_max, [this] { is_late_ = true; });
+  }
   // A fault may pause the node meanwhile.
   world.kernel().at(world.now() + kReadingTimeout, [this] { initial_->is_over = true; });
   initial_->is_over = !world.is_up(node_.id());

@@ -9,6 +9,7 @@
 #include <span>
 #include <sstream>
 
+#include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -115,6 +116,13 @@ bool is_output_of_tape(const std::vector<std::string>& lines) {
          std::ranges::none_of(lines, [](const std::string& line) {
            return line.starts_with("# Subtest") || line.starts_with("# duration_ms");
          });
+}
+
+// Scripts often omit the plan and the numbers. Some print `ok - ` beside `FAIL:` lines instead.
+bool is_handwritten_tap(const std::vector<std::string>& lines) {
+  static const LogPattern failed("^not ok - "), passed("^ok - ");
+  return has_match(lines, failed) ||
+         (has_match(lines, passed) && std::ranges::none_of(lines, is_failed_check));
 }
 
 // A plan precedes or follows its tests, and an output may have several streams.
@@ -234,16 +242,20 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
       spec("^( *)(✔|✖|﹣|▶)()()( (.+)) \\([0-9.]+ms\\)( #.*)?$"),
       directive("(^|[^\\])# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])"),
       comment("(^| +)# .*| in [0-9]+ms$"), header("^(TAP version |1\\.\\.[0-9]+ *(#|$))"),
-      number("[0-9]+");
+      number("[0-9]+"), values("( \\(|[:,] )(expected|got|want(ed)?)[ :].*");
   const bool is_declared =
       std::ranges::any_of(lines, [](auto& line) { return !!header.match(line); });
+  const bool has_no_plan = !is_declared && is_handwritten_tap(lines);
   const bool has_headings = is_output_of_tape(lines);
   std::string heading;
   std::vector<IndentedCase> cases;
   for (const std::string& line : lines) {
     if (has_headings && line.starts_with("# ")) heading = number.replace_all(line.substr(2), "N");
     std::vector<std::string> parts = numbered.groups(line);
-    if (parts.empty()) parts = (is_declared ? unnumbered : spec).groups(line);
+    const bool is_handwritten = parts.empty() && has_no_plan && line.contains("ok - ");
+    if (is_handwritten) parts = unnumbered.groups(values.replace_all(line, ""));
+    if (parts.empty() && is_declared) parts = unnumbered.groups(line);
+    if (parts.empty() && !is_declared) parts = spec.groups(line);
     if (parts.empty()) continue;
     const std::string name = comment.replace_all(parts[6], ""), &mark = parts[2];
     const CaseResult result = mark == "﹣" || directive.match(line) ? CaseResult::skipped

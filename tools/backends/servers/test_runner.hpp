@@ -76,6 +76,9 @@ class TestRunner final : public DeploymentPhase {
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
     std::optional<sim::Time> last_network_use = {};
     std::optional<Probes> probes = Probes{};
+    // For each use of the network by Python, the number of test events before it. SIZE_MAX stands
+    // for the other programs, whose runners may report their tests late.
+    std::set<std::size_t> events_before_use = {};
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};

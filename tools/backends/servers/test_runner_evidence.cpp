@@ -2,6 +2,7 @@
 // shown the effect of a fault.
 
 #include <algorithm>
+#include <span>
 
 #include "tools/backends/servers/test_runner.hpp"
 
@@ -35,11 +36,25 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
   const bool has_no_server = control_.deployment().server_count() == 1;  // It counts the runner.
   const bool has_tested_copy = probes && probes->copy_used_at && !probes->has_used_both &&
                                !contacts_.is_active(test.node->id(), *probes->copy_used_at);
-  has_test_contact_ |=
-      !probes || execution.is_truncated || test.node != &runner() || has_no_server ||
-      contacts_.shares_volume(test.node->id()) ||
-      (output.cases.empty() && execution.progress.test_events().empty() && !has_tested_copy) ||
-      has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
+  const std::vector<RunnerEvent>& events = execution.progress.test_events();
+  const auto is_skip_probe = [&](std::size_t next) {  // Other tests may share its fixture.
+    return next < events.size() && events[next].kind == RunnerEvent::Kind::skipped &&
+           std::ranges::all_of(std::span(events).subspan(next), [&](const RunnerEvent& each) {
+             return each.kind == RunnerEvent::Kind::skipped ||
+                    each.test.suite != events[next].test.suite || each.file != events[next].file;
+           });
+  };
+  const bool has_only_skipped = std::ranges::all_of(execution.events_before_use, is_skip_probe);
+  if (has_only_skipped && test.node == &runner() && !has_no_server &&
+      !contacts_.shares_volume(test.node->id())) {
+    if (!has_test_contact_) probing_command_ = test.name;
+    return;
+  }
+  has_test_contact_ |= !probes || execution.is_truncated || test.node != &runner() ||
+                       has_no_server || contacts_.shares_volume(test.node->id()) ||
+                       (output.cases.empty() && events.empty() && !has_tested_copy) ||
+                       has_results(probes->output) ||
+                       has_results(execution.output.substr(0, probes->output_size));
   probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
 }
 

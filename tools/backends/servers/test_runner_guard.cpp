@@ -173,16 +173,17 @@ void TestRunner::check_guarded_script(const Execution& execution) {
   }
   const ScriptChecks& checks = *execution.checks;
   const GuardedTest& kept = control_.failures().guarded_test;
-  if (const std::size_t skips = checks.count_skips(cause, !kept.steps.empty());
-      skips > kept.skipped) {
+  std::multiset allowed(std::from_range, kept.skips);
+  for (const std::string& skip : checks.skips_of(cause, !kept.steps.empty())) {
+    if (!allowed.extract(skip).empty()) continue;
     guard_doubt_ = "a script prints that it skips a check, which may be \"" + cause +
-                   "\"; if that is another one, set guards.skipped to " + std::to_string(skips);
+                   "\"; if that is another one, add \"" + skip + "\" to guards.skips";
   }
   check_guarded_steps(checks.steps());
   if (const auto failed = checks.failed_checks().find(cause);
       failed != checks.failed_checks().end() && !control_.guarded_test())
-    control_.guarded_test() = {.skipped = checks.count_skips(cause, !failed->second.empty()),
-                               .steps = failed->second};
+    control_.guarded_test() = {.steps = failed->second,
+                               .skips = checks.skips_of(cause, !failed->second.empty())};
 }
 
 // `steps` are those that have run; see GuardedTest::steps.
@@ -211,6 +212,12 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
       continue;
     suspicions_.emplace(name + " succeeded, but ignores the status of a step that failed (" +
                             check + "); it must fail with that step, or discard the step's output",
+                        kUnconfirmedFailureCode);
+  }
+  for (const std::string& crash : execution.retried_steps.lost_crashes()) {
+    if (follows_server_failure(execution) || control_.failures().is_known(name, {})) break;
+    suspicions_.emplace(name + " succeeded, although " + crash +
+                            "; it must fail with that step, or test its status",
                         kUnconfirmedFailureCode);
   }
   const std::string cause = guarded.literal_key().cause;

@@ -156,6 +156,11 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
   std::optional<Probes>& probes = execution.probes;
   command.on_network_use = [this, host, &execution, &probes](int process) {
     execution.last_network_use = world_.now();
+    if (!execution.events_before_use.contains(SIZE_MAX)) {
+      const bool is_python = running_process(*host, process).name.starts_with("python");
+      execution.events_before_use.insert(is_python ? execution.progress.test_events().size()
+                                                   : SIZE_MAX);
+    }
     if (!probes) return;
     probes->output_size = execution.output.size();
     if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)

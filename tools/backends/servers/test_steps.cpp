@@ -104,6 +104,18 @@ bool TestSteps::are_known(const std::vector<ExitCause>& causes) const {
   });
 }
 
+// A shell script that prints TAP itself may have further checks, which its tests do not explain.
+void TestSteps::note_checks_beside_tap(Process& process) const {
+  if (masked_status_ || !process.output.contains("not ok") || !process.output.contains("FAIL") ||
+      !is_shell_utility(process.program.name) || !runs_scripts(process.program.name))
+    return;
+  const std::vector<ReportedTest> tests = read_(process.output, {}).failed;
+  for (const std::string& line : split_at(process.output, '\n')) {
+    if (!tests.empty() && is_failed_check(line) && !is_about_failures(line, tests))
+      process.final_causes.append_range(printed_failures(line));
+  }
+}
+
 // Returns true if `text` reports only known failures, or is an excerpt of such a report.
 bool TestSteps::is_result(const std::string& text) const {
   std::vector<std::string> lines = split_at(text, '\n');

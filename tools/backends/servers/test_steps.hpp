@@ -174,6 +174,7 @@ class TestSteps {
   std::optional<int> mask_recipe(const ExitCause& target, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> end_masked_run(const sim::process::ChildExit& child, const Process& process);
+  void note_checks_beside_tap(Process& process) const;
   void pass_on_final_causes(const sim::process::ChildExit& child, Process& process);
   void add_masked_run(const TestOutput& own, const Process& process,
                       sim::process::ExitStatus status);

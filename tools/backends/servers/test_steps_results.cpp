@@ -75,6 +75,7 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   Process& process = processes_[first_process_];
   process.run = std::move(run);
   if (!status.is_success() && failed_check_count_ != 0) note_unmarked_failure(process, status);
+  if (!status.is_success()) note_checks_beside_tap(process);
   if (process.run.is_masked) {
     end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
   } else if (!masked_status_ || !(status.is_success() || runs_steps(command_.name))) {
@@ -215,6 +216,7 @@ void TestSteps::pass_on_final_causes(const ChildExit& child, Process& process) {
   const std::string text = process.output + process.redirected_output;
   if (is_test_program && read_(text, {}).failed.empty())
     process.final_causes = script_failures(child.status, text, false);
+  note_checks_beside_tap(process);
   std::ranges::copy(process.final_causes,
                     std::back_inserter(processes_[child.parent].final_causes));
 }

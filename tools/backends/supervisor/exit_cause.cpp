@@ -237,6 +237,18 @@ std::string failed_assertion(std::string_view output) {
   return message.match(std::string(output.substr(last))).value_or("");
 }
 
+// Returns the site of a failed assert(3) of a step. Only its shell and make report after it.
+std::optional<SourceFrame> frame_of_assertion(std::string_view output) {
+  static const LogPattern message("^[^ ]*: ([^:]+:[0-9]+): (.+): Assertion `.*' failed\\.$"),
+      later("^$|Aborted|^g?make(\\[[0-9]+])?: ");
+  std::vector<std::string> lines = split_at(output, '\n');
+  while (!lines.empty() && later.match(lines.back())) lines.pop_back();
+  const std::vector<std::string> parts = message.groups(lines.empty() ? "" : lines.back());
+  if (parts.empty()) return std::nullopt;
+  const std::string function = bare_function(parts[2]);
+  return SourceFrame{function.substr(function.rfind(' ') + 1), short_location(parts[1])};
+}
+
 // Returns the type and the first words of an uncaught exception of C++, unless `stack` still shows
 // where it was first thrown.
 std::string rethrown_exception(std::string_view output,
@@ -283,6 +295,11 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   if (status.code == 0 && !status.is_crash()) return {ending, ""};
   const std::string text = without_ignored_exceptions(with_logged_traceback(output));
   output = std::string_view(text).substr(text.size() - std::min(text.size(), kTailBytesMax));
+  if (const auto site =
+          stack.empty() && status.code != 0 ? frame_of_assertion(output) : std::nullopt) {
+    const std::string suffix = " in " + site->function + " (" + failed_assertion(output) + ')';
+    return {ending + suffix, site->location, suffix};
+  }
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
   std::optional<SourceFrame> frame = responsible_frame(traceback);

@@ -94,7 +94,17 @@ std::string exit_message_pattern(std::string_view output, const ValueMask& mask)
   if (const std::size_t last = output.rfind('\n');
       output.substr(last + 1).starts_with("while handling {"))
     output = output.substr(0, last);
-  const std::string line = last_line(output);
+  // Several errors may share the line that announces the exit.
+  static const LogPattern farewell(
+      "fatal|unrecoverable|critical|error|server|now|shutting "
+      "down|exiting|aborting|terminating|giving up"),
+      error("(^|[^a-z_])(error|fatal|critical|panic)[]: ]"), word("[a-z]{2}");
+  std::string line = last_line(output);
+  const std::string earlier =
+      last_line(output.substr(0, output.size() - std::min(output.size(), line.size())));
+  if (farewell.match(lower_case(line)) &&
+      !word.match(farewell.replace_all(lower_case(line), " ")) && error.match(lower_case(earlier)))
+    line = earlier;
   if (routine.match(line)) return "";
   // A general handler has a constant prefix, which the type of an exception may follow. In Go, each
   // caller adds a clause.

@@ -131,6 +131,8 @@ KeySet guard_keys(Scenario& scenario) {
           key("steps", texts_codec(guards.test.steps, {}),
               "the programs of the guarded check, or the inner tests of the guarded test, that "
               "must run"),
+          key("skips", texts_codec(guards.test.skips, {}),
+              "the skips that a script may announce beside the guarded check"),
           key("will_fail", as::boolean(guards.test.is_inverted),
               "whether the guarded test is declared to fail")
               .printed_if(guards.test.is_inverted),

@@ -85,6 +85,9 @@ struct GuardedTest {
   /// The tests of GoogleTest that failed within a test of CTest, or the programs that performed a
   /// check of a script. The test or the check may pass without running them.
   std::vector<std::string> steps = {};
+  /// For a check of a script: the lines that announced a skip and may have concerned it, each
+  /// reduced to its lower-case names. A further one may skip the check.
+  std::vector<std::string> skips = {};
   bool is_inverted = false;  ///< It was declared to fail, as with WILL_FAIL of CTest.
 };
 
