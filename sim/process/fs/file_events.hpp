@@ -43,7 +43,7 @@ void note_exchange(FileSystem& file_system, const FolderEntry& first, const Fold
 /// clock; see syscalls/build_times.hpp.
 inline constexpr std::chrono::seconds kProjectTimeShift = std::chrono::years(20);
 
-/// Returns the time of modification on the node of a file from the host.
+/// Returns the time of modification on the node of a regular file from the host.
 timespec node_time_of(const Sandbox& sandbox, const struct stat& real);
 
 }  // namespace ordeal::sim::process

@@ -10,7 +10,9 @@ namespace {
 
 bool is_build_tool(const Call& call) {
   constexpr std::string_view kNames[] = {"make", "gmake", "ninja", "samu", "cmake", "cargo"};
-  return std::ranges::contains(kNames, call.process.program.name);
+  const std::string& name = call.process.program.name;
+  return std::ranges::contains(kNames, name) ||
+         name.starts_with("clang");  // For its precompiled headers.
 }
 
 }  // namespace
@@ -24,7 +26,8 @@ timespec visible_host_time(const Call& call, const struct stat& real, Path path)
                                                                : node_time_of(sandbox, real);
 }
 
-// An unchanged folder of a project is ordered like its files, unless the sandbox has created it.
+// An editor's temporary file changes the real time of a folder, so only build tools see that time.
+// The sandbox has created some folders of a project itself.
 timespec visible_recorded_time(const Call& call, const struct stat& real,
                                const FileRecord& record) {
   const Sandbox& sandbox = call.kernel.sandbox;
@@ -34,9 +37,8 @@ timespec visible_recorded_time(const Call& call, const struct stat& real,
     return time;
   }
   if (!sandbox.is_project_device(real.st_dev)) return time;
-  struct stat unchanged = real;
-  if (!sandbox.is_created_after(real.st_mtim)) unchanged.st_mtim = time;
-  return is_build_tool(call) ? unchanged.st_mtim : node_time_of(sandbox, unchanged);
+  if (is_build_tool(call)) return sandbox.is_created_after(real.st_mtim) ? real.st_mtim : time;
+  return {time.tv_sec - kProjectTimeShift.count(), 0};
 }
 
 timespec recorded_time(const Call& call, timespec time) {

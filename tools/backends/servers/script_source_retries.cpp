@@ -248,7 +248,8 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
 // The last statement of a function passes its status on to a caller that may test it. A script that
 // expects the crash may search its message instead.
 bool ScriptSource::ignores_crash_of(const ExecutedProgram& step) const {
-  static const LogPattern redirects_errors("[2&]>|\\|&"), search("(^|[ (|])grep ");
+  static const LogPattern piped_search("(2>&1 *\\||\\|&) *grep "),
+      crash_search("grep .*([Aa]ssert|[Aa]bort|[Ss]eg(mentation|fault)|panic)");
   std::set<std::size_t> calls = possible_calls_of(step);
   for (std::size_t i = 0; calls.empty() && i < statements_.size(); ++i) {
     if (statements_[i].text.starts_with("./$")) calls.insert(i);
@@ -256,9 +257,13 @@ bool ScriptSource::ignores_crash_of(const ExecutedProgram& step) const {
   return !is_python_ && !calls.empty() && !stops_at(step) &&
          std::ranges::all_of(calls, [this](std::size_t call) {
            const Statement& own = statements_[call];
-           const bool is_searched = redirects_errors.match(own.text) && has_statement(search);
-           return !is_searched && !is_status_tested(call) && own.connector.empty() &&
-                  own.function.empty() && !own.text.ends_with('&') && !own.text.contains("$(") &&
+           const bool is_searched = piped_search.match(own.text) || has_statement(crash_search);
+           const bool only_reports = own.connector == "&&" && call + 1 < statements_.size() &&
+                                     statements_[call + 1].is_message() &&
+                                     statements_[call + 1].connector.empty();
+           return !is_searched && !is_status_tested(call) &&
+                  (own.connector.empty() || only_reports) && own.function.empty() &&
+                  !own.text.ends_with('&') && !own.text.contains("$(") &&
                   !has_statement(retry_patterns().pipe_status);
          });
 }
