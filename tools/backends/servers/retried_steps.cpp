@@ -145,9 +145,34 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
   for (Step& step : scripts_[process].failed) step.has_same_files = false;
 }
 
+// `program` is the first of the child's process.
+void RetriedSteps::note_crash(const sim::process::ChildExit& child,
+                              const ExecutedProgram& program) {
+  if (!scripts_.contains(child.parent) || child.program.ignores_interrupt) return;
+  Script& script = scripts_[child.parent];
+  if (!is_shell_utility(child.program.name)) script.last_crash.reset();
+  if (!child.status.is_crash() || child.was_terminated) return;
+  const std::string crash =
+      sim::process::signal_name(child.status.signal) + " of " + step_name(child.program);
+  if (source_of(script).ignores_crash_of(program)) lost_crashes_.insert(crash);
+  if (is_shell_utility(child.program.name)) return;
+  if (is_make(script.program.name)) fatal_crashes_.insert(crash);
+  if (is_shell_utility(script.program.name)) script.last_crash = crash;
+}
+
+std::set<std::string> RetriedSteps::fatal_crashes(bool has_failed) const {
+  std::set<std::string> crashes = fatal_crashes_;
+  for (const auto& [process, script] : scripts_) {
+    if (has_failed && script.last_crash) crashes.insert(*script.last_crash);
+  }
+  return crashes;
+}
+
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   const auto ended = scripts_.extract(child.id);
   if (ended && child.status.is_success()) lost_checks_.merge(lost_checks_of(ended.mapped()));
+  if (ended && !child.status.is_success() && ended.mapped().last_crash)
+    fatal_crashes_.insert(*ended.mapped().last_crash);
   auto entry = running_.extract(child.id);
   if (!entry) return;
   Step& step = entry.mapped();
@@ -165,10 +190,7 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
     for (Step& failed : scripts_[child.parent].failed)
       failed.has_same_files &= child.started < failed.ended;
   }
-  if (child.status.is_crash() && !child.was_terminated && !child.program.ignores_interrupt &&
-      !is_subshell && scripts_.contains(child.parent) &&
-      source_of(scripts_[child.parent]).ignores_crash_of(step.program))
-    lost_crashes_.insert(step_name(step.program) + " ended with " + child.status.text());
+  if (!is_subshell) note_crash(child, step.program);
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {
     scripts_[child.parent].passed.push_back(std::move(step.program));

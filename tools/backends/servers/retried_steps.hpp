@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -39,8 +40,12 @@ class RetriedSteps {
   /// Also returns those that a shell has printed itself before it has succeeded.
   /// REQUIRES: the command has succeeded.
   std::set<std::string> lost_checks() const;
-  /// Returns a description of each step that has crashed, and whose script never tests its status.
+  /// Returns e.g. "SIGSEGV of test_money" for each step that has crashed, and whose script never
+  /// tests its status.
   const std::set<std::string>& lost_crashes() const { return lost_crashes_; }
+  /// Likewise, for the crashes of recipes, and those after which a shell has failed at once.
+  /// `has_failed` is the outcome of the command.
+  std::set<std::string> fatal_crashes(bool has_failed) const;
   /// Returns the output and the reports of the command, without those of the retried steps.
   /// REQUIRES: `text` is all that on_output() has received.
   PassedRunners::Output other_output(std::string_view text) const;
@@ -67,6 +72,7 @@ class RetriedSteps {
     std::set<std::string> paths_read = {};
     bool has_repeated_pass = false;
     std::set<std::string> lost_checks = {};
+    std::optional<std::string> last_crash = {};  // Only utilities have run since.
     std::vector<Step> failed = {};
     std::vector<sim::process::ExecutedProgram> passed = {};
   };
@@ -75,6 +81,8 @@ class RetriedSteps {
   ScriptSource source_of(const Script& script) const;
   void note_failed_checks(std::string_view bytes, int process);
   std::set<std::string> lost_checks_of(const Script& script) const;
+  void note_crash(const sim::process::ChildExit& child,
+                  const sim::process::ExecutedProgram& program);
   void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
   FileReader read_file_;
@@ -85,7 +93,7 @@ class RetriedSteps {
   std::map<int, Script> scripts_;
   std::vector<Step> retried_;
   std::set<std::string> printed_checks_;
-  std::set<std::string> lost_crashes_;
+  std::set<std::string> lost_crashes_, fatal_crashes_;
   std::set<std::string> lost_checks_;  // Those of the scripts that have ended.
 };
 

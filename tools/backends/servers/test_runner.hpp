@@ -122,6 +122,8 @@ class TestRunner final : public DeploymentPhase {
   void note_exit(const Execution& execution, const ExitCause& exit,
                  sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution, const TestOutput& output);
+  void add_crashes(const Execution& execution, sim::process::ExitStatus status,
+                   TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,

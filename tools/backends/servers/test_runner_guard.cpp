@@ -216,7 +216,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   }
   for (const std::string& crash : execution.retried_steps.lost_crashes()) {
     if (follows_server_failure(execution) || control_.failures().is_known(name, {})) break;
-    suspicions_.emplace(name + " succeeded, although " + crash +
+    suspicions_.emplace(name + " succeeded despite the " + crash +
                             "; it must fail with that step, or test its status",
                         kUnconfirmedFailureCode);
   }

@@ -273,6 +273,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
                                read_output_before_outage(execution).has_unnamed_failure);
   drop_unlocated_failures(control_.failures(), test.name, output);
   add_script_causes(execution, status, output);
+  if (status) add_crashes(execution, *status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
     note_ignored_step(execution, output);
   std::vector<ExitCause> other_failures;
