@@ -2,6 +2,7 @@
 // retried with success, and adds those that it has not printed.
 
 #include <algorithm>
+#include <functional>
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
@@ -58,20 +59,24 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
   output.has_retried_step = count > 0 && are_known(*execution.test, output.failed);
 }
 
-// Without a message, only its program separates one crash of a step from another.
+// Without a message, only its program separates one crash of a step from another. `make` marks
+// the errors that it expects as ignored.
 void TestRunner::add_crashes(const Execution& execution, sim::process::ExitStatus status,
                              TestOutput& output) const {
   const auto has_site = [](const ExitCause& each) { return !each.site.empty(); };
   if ((status.is_success() && output.masked_causes.empty()) || !output.cases.empty() ||
-      !execution.progress.test_events().empty() ||
+      execution.output.contains(" (ignored)\n") || !execution.progress.test_events().empty() ||
       std::ranges::any_of(output.script_causes, has_site) ||
       std::ranges::any_of(output.masked_causes, has_site) ||
       std::ranges::any_of(visible_lines(execution.output), is_failed_check))
     return;
-  const std::set<std::string> crashes = execution.retried_steps.fatal_crashes(!status.is_success());
-  constexpr int kSignalBase = 128;  // A shell passes the signal on in such an exit code.
-  if (!crashes.empty() && status.code > kSignalBase) output.script_causes.clear();
-  for (const std::string& crash : crashes) output.masked_causes.push_back({crash, "", "", true});
+  const RetriedSteps::Crashes crashes = execution.retried_steps.fatal_crashes(status);
+  if (RetriedSteps::reports_crash(status, crashes))
+    std::erase_if(output.script_causes, std::not_fn(&ExitCause::is_step));
+  for (const auto& [cause, crash] : crashes) {
+    (status.is_success() ? output.masked_causes : output.script_causes)
+        .push_back({cause, "", " after the " + cause});
+  }
 }
 
 }  // namespace ordeal::tools

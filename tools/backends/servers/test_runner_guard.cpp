@@ -225,6 +225,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
       control_.failures().is_known(name, {"", cause}))
     return;
   if ((execution.steps && execution.steps->has_target_failed(cause)) ||
+      execution.retried_steps.has_crash(cause) ||
       std::ranges::contains(printed_failures(execution.output, execution.make_folders, true), cause,
                             &ExitCause::cause))
     suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',

@@ -160,12 +160,13 @@ void TestRunner::add_script_causes(const Execution& execution, std::optional<Exi
                                    TestOutput& output) const {
   const std::optional<TestSteps>& steps = execution.steps;
   if (steps) output.masked_causes = steps->masked_causes();
-  if (status && status->is_success()) return;
+  if (status && status->is_success()) return add_crashes(execution, *status, output);
   const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
   output.script_causes =
       status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
                                execution.make_folders)
              : printed_failures(text, execution.make_folders);
+  if (status) add_crashes(execution, *status, output);
 }
 
 // Withholds the evidence of a command whose known failures may hide others. `has_failed_step` is
@@ -273,7 +274,6 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
                                read_output_before_outage(execution).has_unnamed_failure);
   drop_unlocated_failures(control_.failures(), test.name, output);
   add_script_causes(execution, status, output);
-  if (status) add_crashes(execution, *status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
     note_ignored_step(execution, output);
   std::vector<ExitCause> other_failures;
