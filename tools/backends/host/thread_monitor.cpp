@@ -222,8 +222,9 @@ std::optional<Activity> ThreadMonitor::activity_of_lone_thread() const {
 // thread, nanosleep is a brief pause during work.
 Activity ThreadMonitor::activity_of(const Process& process, Thread& thread) {
   const std::string text = content_of(thread.call);
-  if (is_gone(text)) return Activity::idle;
   const std::optional<Call> call = parse_call(text);
+  thread.awaits_child = call && (call->number == SYS_wait4 || call->number == SYS_waitid);
+  if (is_gone(text)) return Activity::idle;
   const bool is_second = process.threads.size() > 1 && &thread == &process.threads[1];
   if (call && call->number == SYS_nanosleep) {
     thread.is_monitor = is_second;
@@ -282,6 +283,14 @@ Activity ThreadMonitor::sample_activity() {
   }
   // A thread or process that started after the list was made has not been sampled.
   const bool is_complete = std::ranges::none_of(processes_, &ThreadMonitor::has_changed);
+  // If a child has both started and been reaped since, only its parent shows that. The CPU time of
+  // a running thread lags behind.
+  const auto has_woken = [](const Thread& thread) {
+    return thread.awaits_child && !parse_call(content_of(thread.call));
+  };
+  for (const Process& process : processes_) {
+    if (std::ranges::any_of(process.threads, has_woken)) return Activity::busy;
+  }
   return is_complete && cpu_time() == before ? all : Activity::busy;
 }
 

@@ -43,6 +43,7 @@ class ThreadMonitor {
     Descriptor children;  // /proc list of the processes that this thread started
     std::string known_children;
     bool is_monitor = false;
+    bool awaits_child = false;  // At its latest sample.
     std::chrono::steady_clock::time_point collector_wakes{};
   };
   struct Process {
