@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "tools/backends/servers/script_failures.hpp"
-#include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -146,51 +145,9 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
   for (Step& step : scripts_[process].failed) step.has_same_files = false;
 }
 
-// `program` is the first of the child's process.
-void RetriedSteps::note_crash(const sim::process::ChildExit& child,
-                              const ExecutedProgram& program) {
-  if (!scripts_.contains(child.parent) || child.program.ignores_interrupt) return;
-  Script& script = scripts_[child.parent];
-  const std::vector<std::string>& arguments = child.program.arguments;
-  const bool is_utility = is_shell_utility(child.program.name) &&
-                          (arguments.empty() || !arguments.front().starts_with("./"));
-  script.ends_with_crash &= is_utility && child.status.is_success();
-  if (!child.status.is_crash() || child.was_terminated) return;
-  const std::string crash = sim::process::signal_name(child.status.signal) + " of " +
-                            first_word(step_name(child.program));
-  crashes_.insert(crash);
-  if (source_of(script).ignores_crash_of(program)) lost_crashes_.insert(crash);
-  if (is_utility) return;
-  if (is_make(script.program.name)) fatal_crashes_.emplace(crash, child.status);
-  if (!is_shell_utility(script.program.name)) return;
-  script.crashes.emplace(crash, child.status);
-  script.ends_with_crash = true;
-}
-
-// A script that fails for another reason may have expected its crashes.
-RetriedSteps::Crashes RetriedSteps::fatal_crashes_of(const Script& script,
-                                                     sim::process::ExitStatus status) {
-  const bool is_fatal =
-      !status.is_success() && (script.ends_with_crash || reports_crash(status, script.crashes));
-  return is_fatal ? script.crashes : Crashes();
-}
-
-RetriedSteps::Crashes RetriedSteps::fatal_crashes(sim::process::ExitStatus status) const {
-  Crashes crashes = fatal_crashes_;
-  for (const auto& [process, script] : scripts_) crashes.merge(fatal_crashes_of(script, status));
-  return crashes;
-}
-
-bool RetriedSteps::reports_crash(sim::process::ExitStatus status, const Crashes& crashes) {
-  constexpr int kSignalOffset = 128;
-  return std::ranges::any_of(
-      crashes, [&](const auto& each) { return status.code == kSignalOffset + each.second.signal; });
-}
-
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   const auto ended = scripts_.extract(child.id);
   if (ended && child.status.is_success()) lost_checks_.merge(lost_checks_of(ended.mapped()));
-  if (ended) fatal_crashes_.merge(fatal_crashes_of(ended.mapped(), child.status));
   auto entry = running_.extract(child.id);
   if (!entry) return;
   Step& step = entry.mapped();
@@ -208,7 +165,6 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
     for (Step& failed : scripts_[child.parent].failed)
       failed.has_same_files &= child.started < failed.ended;
   }
-  if (!is_subshell) note_crash(child, step.program);
   if (step.processes.empty() || !scripts_.contains(child.parent)) return;
   if (child.status.is_success()) {
     scripts_[child.parent].passed.push_back(std::move(step.program));

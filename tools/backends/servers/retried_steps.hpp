@@ -21,12 +21,6 @@ namespace ordeal::tools {
 /// never passed, because of its exit status, and no file has been written in between.
 class RetriedSteps {
  public:
-  /// The statuses of crashed steps, by a cause such as "SIGSEGV of test_money".
-  using Crashes = std::map<std::string, sim::process::ExitStatus>;
-
-  /// Returns true if `status` is the exit code by which a shell passes one of `crashes` on.
-  static bool reports_crash(sim::process::ExitStatus status, const Crashes& crashes);
-
   explicit RetriedSteps(FileReader read_file) : read_file_(std::move(read_file)) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
@@ -45,13 +39,6 @@ class RetriedSteps {
   /// Also returns those that a shell has printed itself before it has succeeded.
   /// REQUIRES: the command has succeeded.
   std::set<std::string> lost_checks() const;
-  /// Returns true if a step has crashed with this cause; see Crashes.
-  bool has_crash(const std::string& cause) const { return crashes_.contains(cause); }
-  /// Returns the causes of the crashes whose script never tests their status.
-  const std::set<std::string>& lost_crashes() const { return lost_crashes_; }
-  /// Returns the crashes of recipes, and those of the shells that have failed because of a crash.
-  /// `status` is that of the command.
-  Crashes fatal_crashes(sim::process::ExitStatus status) const;
   /// Returns the output and the reports of the command, without those of the retried steps.
   /// REQUIRES: `text` is all that on_output() has received.
   PassedRunners::Output other_output(std::string_view text) const;
@@ -78,8 +65,6 @@ class RetriedSteps {
     std::set<std::string> paths_read = {};
     bool has_repeated_pass = false;
     std::set<std::string> lost_checks = {};
-    Crashes crashes = {};
-    bool ends_with_crash = false;  // Only successful utilities have run since the last one.
     std::vector<Step> failed = {};
     std::vector<sim::process::ExecutedProgram> passed = {};
   };
@@ -88,9 +73,6 @@ class RetriedSteps {
   ScriptSource source_of(const Script& script) const;
   void note_failed_checks(std::string_view bytes, int process);
   std::set<std::string> lost_checks_of(const Script& script) const;
-  void note_crash(const sim::process::ChildExit& child,
-                  const sim::process::ExecutedProgram& program);
-  static Crashes fatal_crashes_of(const Script& script, sim::process::ExitStatus status);
   void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
   FileReader read_file_;
@@ -101,8 +83,6 @@ class RetriedSteps {
   std::map<int, Script> scripts_;
   std::vector<Step> retried_;
   std::set<std::string> printed_checks_;
-  std::set<std::string> crashes_, lost_crashes_;
-  Crashes fatal_crashes_;
   std::set<std::string> lost_checks_;  // Those of the scripts that have ended.
 };
 

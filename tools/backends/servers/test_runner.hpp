@@ -25,6 +25,7 @@
 #include "tools/backends/servers/script_checks.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
+#include "tools/backends/servers/step_crashes.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/servers/test_sources.hpp"
@@ -91,6 +92,7 @@ class TestRunner final : public DeploymentPhase {
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
     RetriedSteps retried_steps{file_reader(*test)};
+    StepCrashes crashes{file_reader(*test)};
     std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};

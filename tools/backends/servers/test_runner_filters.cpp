@@ -60,18 +60,19 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
 }
 
 // Without a message, only its program separates one crash of a step from another. `make` marks
-// the errors that it expects as ignored.
+// the crashes that it expects as ignored.
 void TestRunner::add_crashes(const Execution& execution, sim::process::ExitStatus status,
                              TestOutput& output) const {
+  static const LogPattern ignored_crash("] (Error 1[3-5][0-9]|[^E].*) \\(ignored\\)$");
   const auto has_site = [](const ExitCause& each) { return !each.site.empty(); };
   if ((status.is_success() && output.masked_causes.empty()) || !output.cases.empty() ||
-      execution.output.contains(" (ignored)\n") || !execution.progress.test_events().empty() ||
+      has_match(output.lines, ignored_crash) || !execution.progress.test_events().empty() ||
       std::ranges::any_of(output.script_causes, has_site) ||
       std::ranges::any_of(output.masked_causes, has_site) ||
-      std::ranges::any_of(visible_lines(execution.output), is_failed_check))
+      std::ranges::any_of(output.lines, is_failed_check))
     return;
-  const RetriedSteps::Crashes crashes = execution.retried_steps.fatal_crashes(status);
-  if (RetriedSteps::reports_crash(status, crashes))
+  const StepCrashes::Crashes crashes = execution.crashes.fatal(status);
+  if (StepCrashes::is_passed_on(status, crashes))
     std::erase_if(output.script_causes, std::not_fn(&ExitCause::is_step));
   for (const auto& [cause, crash] : crashes) {
     (status.is_success() ? output.masked_causes : output.script_causes)
