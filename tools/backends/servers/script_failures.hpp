@@ -66,6 +66,7 @@ void request_target_names(sim::process::Command& command);
 struct Recipe {
   ExitCause target;                        ///< The cause that the failure of its target has.
   std::vector<std::string> prerequisites;  ///< The causes for its prerequisites.
+  std::vector<ExitCause> crashes;          ///< Those because of which the current line has failed.
 };
 
 /// Returns the recipe of which `child` of `host` is a line, if any.

@@ -30,6 +30,11 @@ class ScriptSource {
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
   /// still stop there, by `set -e` or an exception.
   bool discards_status_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the script notes a failure of `step` for its exit code, as in `step || rc=1`.
+  bool records_failure_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the script requires `step` to fail wherever it runs it, as in `! step` or
+  /// `if step; then exit 1; fi`.
+  bool expects_failure_of(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script is a shell that runs `step` in the foreground, and neither tests
   /// its status nor stops at its failure. A later step, or a later round of a loop, replaces the
   /// status.
@@ -101,6 +106,7 @@ class ScriptSource {
   std::set<std::size_t> named_calls_of(const sim::process::ExecutedProgram& step) const;
   std::set<std::size_t> calls_of(const sim::process::ExecutedProgram& step) const;
   std::set<std::size_t> possible_calls_of(const sim::process::ExecutedProgram& step) const;
+  std::set<std::size_t> calls_of_test_program(const sim::process::ExecutedProgram& step) const;
   std::optional<std::size_t> repetition_of(std::size_t call,
                                            const std::set<std::size_t>& calls) const;
   bool discards_statuses(const std::set<std::size_t>& calls) const;

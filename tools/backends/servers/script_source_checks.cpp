@@ -132,6 +132,23 @@ Words ScriptSource::status_variables() const {
   return variables;
 }
 
+bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
+  const std::vector<std::size_t> mentions = mentions_of(step);
+  return !is_python_ && !mentions.empty() &&
+         std::ranges::all_of(mentions, [this](std::size_t call) {
+           const Statement& own = statements_[call];
+           if (own.keyword == "!" && own.connector.empty()) return true;
+           for (std::size_t i = call + 1; i < statements_.size(); ++i) {
+             const Statement& each = statements_[i];
+             if (each.condition == call && !own.keyword.empty() &&
+                 !check_patterns().test.match(own.text) && !follows_failed_program(i) &&
+                 (each.is_in_report || check_patterns().failed_exit.match(each.text)))
+               return true;
+           }
+           return false;
+         });
+}
+
 bool ScriptSource::reports_without_returning() const {
   static const LogPattern failed_return("^(return +[^0]|false$)");
   return has_statement(check_patterns().failure_text) && !has_statement(failed_return);

@@ -245,15 +245,32 @@ bool ScriptSource::discards_status_of(const ExecutedProgram& step) const {
   return discards_statuses(named_calls_of(without_shell(step)));
 }
 
+// A loop over test programs may not name them.
+std::set<std::size_t> ScriptSource::calls_of_test_program(const ExecutedProgram& step) const {
+  std::set<std::size_t> calls = possible_calls_of(step);
+  for (std::size_t i = 0; calls.empty() && i < statements_.size(); ++i) {
+    if (statements_[i].text.starts_with("./$")) calls.insert(i);
+  }
+  return calls;
+}
+
+bool ScriptSource::records_failure_of(const ExecutedProgram& step) const {
+  return std::ranges::any_of(calls_of_test_program(step), [this](std::size_t call) {
+    for (std::size_t i = call + 1; i < statements_.size(); ++i) {
+      if (statements_[i].condition == call && follows_failed_program(i) &&
+          check_patterns().recorded_failure.match(statements_[i].text))
+        return true;
+    }
+    return false;
+  });
+}
+
 // The last statement of a function passes its status on to a caller that may test it. A script that
 // expects the crash may search its message instead.
 bool ScriptSource::ignores_crash_of(const ExecutedProgram& step) const {
   static const LogPattern piped_search("(2>&1 *\\||\\|&) *grep "),
       crash_search("grep .*([Aa]ssert|[Aa]bort|[Ss]eg(mentation|fault)|panic)");
-  std::set<std::size_t> calls = possible_calls_of(step);
-  for (std::size_t i = 0; calls.empty() && i < statements_.size(); ++i) {
-    if (statements_[i].text.starts_with("./$")) calls.insert(i);
-  }
+  const std::set<std::size_t> calls = calls_of_test_program(step);
   return !is_python_ && !calls.empty() && !stops_at(step) &&
          std::ranges::all_of(calls, [this](std::size_t call) {
            const Statement& own = statements_[call];

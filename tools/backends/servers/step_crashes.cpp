@@ -1,6 +1,7 @@
 #include "tools/backends/servers/step_crashes.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -9,6 +10,14 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+bool is_standard_utility(const sim::process::ExecutedProgram& program) {
+  return is_shell_utility(program.name) &&
+         (program.arguments.empty() || !program.arguments.front().starts_with("./"));
+}
+
+}  // namespace
 
 bool StepCrashes::is_passed_on(sim::process::ExitStatus status, const Crashes& crashes) {
   constexpr int kSignalOffset = 128;
@@ -17,14 +26,22 @@ bool StepCrashes::is_passed_on(sim::process::ExitStatus status, const Crashes& c
 }
 
 StepCrashes::Crashes StepCrashes::Process::fatal(sim::process::ExitStatus status) const {
-  return !status.is_success() && (ends_with_crash || is_passed_on(status, crashes)) ? crashes
-                                                                                    : Crashes();
+  return !status.is_success() &&
+                 (ends_with_crash || has_recorded_crash || is_passed_on(status, crashes))
+             ? crashes
+             : Crashes();
 }
 
 StepCrashes::Crashes StepCrashes::fatal(sim::process::ExitStatus status) const {
-  Crashes crashes = fatal_;
+  Crashes crashes;
   for (const auto& [id, process] : running_) crashes.merge(process.fatal(status));
   return crashes;
+}
+
+std::set<std::string> StepCrashes::lost() const {
+  std::set<std::string> causes = lost_;
+  for (const auto& [id, process] : running_) causes.insert_range(process.lost);
+  return causes;
 }
 
 void StepCrashes::on_program_start(const sim::process::ExecutedProgram& program, int process, int) {
@@ -35,57 +52,68 @@ void StepCrashes::on_program_start(const sim::process::ExecutedProgram& program,
 
 void StepCrashes::on_file_read(const std::string& path, int process) {
   const auto entry = running_.find(process);
-  if (entry == running_.end()) return;
-  const std::string& name = entry->second.program.name;
-  if (runs_scripts(name) || is_make(name)) entry->second.paths_read.insert(path);
+  if (entry != running_.end() && runs_scripts(entry->second.program.name))
+    entry->second.paths_read.insert(path);
+}
+
+// `make` reports a failed line at once, even if it is silent, unless it ignores that error.
+void StepCrashes::on_output(std::string_view bytes, int process) {
+  static const LogPattern error("\\*\\*\\* \\[.*] (Error ([0-9]+))?");
+  const auto entry = running_.find(process);
+  if (entry == running_.end() || entry->second.unreported.empty()) return;
+  Process& make = entry->second;
+  std::map<int, Crashes> lines = std::exchange(make.unreported, {});
+  const std::vector<std::string> parts = error.groups(std::string(bytes));
+  if (parts.empty()) return;
+  make.crashes.merge(lines[std::atoi(parts[2].c_str())]);
+  make.ends_with_crash = !make.crashes.empty();
+}
+
+// A subshell belongs to the script that has forked it. Returns null if there is none.
+StepCrashes::Process* StepCrashes::owner_of(int process) {
+  while (process != 0 && !running_.contains(process)) process = parent_of_(process);
+  return process != 0 ? &running_.at(process) : nullptr;
 }
 
 void StepCrashes::on_child_exit(const sim::process::ChildExit& child) {
+  of_last_child_.clear();
   const auto step = running_.extract(child.id);
-  if (!step) return;
-  fatal_.merge(step.mapped().fatal(child.status));
-  if (running_.contains(child.parent) && !child.program.ignores_interrupt)
-    note_step(child, step.mapped(), running_.at(child.parent));
-}
-
-// Returns true if the program `name` is run only by recipe lines that begin with `-`. The output of
-// `make` does not show that if it is silent, or if the line's status is masked.
-bool StepCrashes::is_ignored_by_make(const std::string& name) const {
-  static const LogPattern ignored("^\t[@+ ]*-");
-  bool is_ignored = false;
-  for (const auto& [id, process] : running_) {
-    if (!is_make(process.program.name)) continue;
-    for (const std::string& path : process.paths_read) {
-      for (const std::string& line : split_at(read_file_(path).value_or(""), '\n')) {
-        if (!line.starts_with('\t') || !line.contains('/' + name) || !has_word(line, name))
-          continue;
-        if (!ignored.match(line)) return false;
-        is_ignored = true;
-      }
-    }
+  if (step && child.status.is_success()) lost_.insert_range(step.mapped().lost);
+  Process* parent = step ? owner_of(child.parent) : nullptr;
+  if (parent == nullptr) return;
+  of_last_child_ = step.mapped().fatal(child.status);
+  if (child.status.is_crash() && !child.was_terminated) note_crash(child, step.mapped(), *parent);
+  if (child.program.ignores_interrupt) return;
+  if (is_make(parent->program.name)) {
+    if (!of_last_child_.empty()) parent->unreported[child.status.code].insert_range(of_last_child_);
+    return;
   }
-  return is_ignored;
+  parent->crashes.insert_range(of_last_child_);
+  parent->ends_with_crash =
+      !of_last_child_.empty() ||
+      (parent->ends_with_crash && is_standard_utility(child.program) && child.status.is_success());
 }
 
-void StepCrashes::note_step(const sim::process::ChildExit& child, const Process& step,
-                            Process& parent) {
-  const std::vector<std::string>& arguments = child.program.arguments;
-  const bool is_utility = is_shell_utility(child.program.name) &&
-                          (arguments.empty() || !arguments.front().starts_with("./"));
-  parent.ends_with_crash &= is_utility && child.status.is_success();
-  if (!child.status.is_crash() || child.was_terminated) return;
-  const std::string name = first_word(step_name(child.program));
-  const std::string cause = sim::process::signal_name(child.status.signal) + " of " + name;
+// Any parent other than a shell or `make` interprets the crash itself.
+void StepCrashes::note_crash(const sim::process::ChildExit& child, const Process& step,
+                             Process& parent) {
+  const ScriptSource source(parent.program, parent.paths_read, read_file_);
+  if (source.expects_failure_of(step.first_program)) return;
+  const std::string cause = sim::process::signal_name(child.status.signal) + " of " +
+                            first_word(step_name(child.program));
   all_.insert(cause);
-  if (is_ignored_by_make(name)) return;
-  if (ScriptSource(parent.program, parent.paths_read, read_file_)
-          .ignores_crash_of(step.first_program))
-    lost_.insert(cause);
-  if (is_utility) return;
-  if (is_make(parent.program.name)) fatal_.emplace(cause, child.status);
-  if (!is_shell_utility(parent.program.name)) return;
-  parent.crashes.emplace(cause, child.status);
-  parent.ends_with_crash = true;
+  if (child.program.ignores_interrupt) return;
+  if (source.ignores_crash_of(step.first_program)) parent.lost.insert(cause);
+  parent.has_recorded_crash |= source.records_failure_of(step.first_program);
+  if (!is_standard_utility(child.program) &&
+      (is_make(parent.program.name) || is_shell_utility(parent.program.name)))
+    of_last_child_.emplace(cause, child.status);
+}
+
+std::vector<ExitCause> causes_of(const StepCrashes::Crashes& crashes) {
+  std::vector<ExitCause> causes;
+  for (const auto& [cause, status] : crashes) causes.push_back({cause, "", " after the " + cause});
+  return causes;
 }
 
 }  // namespace ordeal::tools

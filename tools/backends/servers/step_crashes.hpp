@@ -2,13 +2,17 @@
 // Records the steps of a script or of `make` that crash. The command's own status does not show
 // which program has crashed, or may not show the crash at all.
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "sim/process/command.hpp"
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
 
@@ -21,39 +25,54 @@ class StepCrashes {
   /// Returns true if `status` is the exit code by which a shell passes one of `crashes` on.
   static bool is_passed_on(sim::process::ExitStatus status, const Crashes& crashes);
 
-  explicit StepCrashes(FileReader read_file) : read_file_(std::move(read_file)) {}
+  /// `parent_of` returns the parent of a running process, or 0.
+  StepCrashes(std::function<int(int process)> parent_of, FileReader read_file)
+      : parent_of_(std::move(parent_of)), read_file_(std::move(read_file)) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_file_read(const std::string& path, int process);
+  void on_output(std::string_view bytes, int process);
+  void on_redirected_output(std::string_view bytes, int process) { on_output(bytes, process); }
   void on_child_exit(const sim::process::ChildExit& child);
 
-  /// Returns true if a step has crashed with this cause.
+  /// Returns true if a step has crashed with this cause, and its script has not expected that.
   bool contains(const std::string& cause) const { return all_.contains(cause); }
   /// Returns the causes of the crashes whose script never tests their status.
-  const std::set<std::string>& lost() const { return lost_; }
-  /// Returns the crashes of recipes, and those of the shells that have failed because of a crash.
-  /// Omits those that a makefile ignores. `status` is that of the command.
+  /// REQUIRES: the command has succeeded.
+  std::set<std::string> lost() const;
+  /// Returns the crashes because of which the command has ended with `status`.
   Crashes fatal(sim::process::ExitStatus status) const;
+  /// Likewise, for the child that has exited last.
+  const Crashes& of_last_child() const { return of_last_child_; }
 
  private:
   struct Process {
-    // A script that fails for another reason may have expected its crashes.
+    // A script that fails for another reason may have tolerated its crashes.
     Crashes fatal(sim::process::ExitStatus status) const;
 
     sim::process::ExecutedProgram first_program, program;
-    std::set<std::string> paths_read = {};  // Only for a script or `make`.
+    std::set<std::string> paths_read = {};  // Only for a script.
     Crashes crashes = {};
+    std::set<std::string> lost = {};  // They count only if it succeeds.
+    bool has_recorded_crash = false;
     bool ends_with_crash = false;  // Only successful utilities have run since the last one.
+    // For `make`: the crashes of the failed recipe lines that it may yet ignore, by their exit
+    // code. That is 0 for a signal.
+    std::map<int, Crashes> unreported = {};
   };
 
-  bool is_ignored_by_make(const std::string& name) const;
-  void note_step(const sim::process::ChildExit& child, const Process& step, Process& parent);
+  Process* owner_of(int process);
+  void note_crash(const sim::process::ChildExit& child, const Process& step, Process& parent);
 
+  std::function<int(int)> parent_of_;
   FileReader read_file_;
   std::map<int, Process> running_;  // Those that have begun a program, by id.
   std::set<std::string> all_, lost_;
-  Crashes fatal_;
+  Crashes of_last_child_;
 };
+
+/// Returns the failures that stand for `crashes`.
+std::vector<ExitCause> causes_of(const StepCrashes::Crashes& crashes);
 
 }  // namespace ordeal::tools

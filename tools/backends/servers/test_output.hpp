@@ -72,8 +72,7 @@ struct TestOutput {
   std::size_t report_files = 0;
   std::vector<RunnerEvent> site_events;  ///< See RunnerEvent::Kind::site.
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
-  /// The failures that the exit status may not show: TestSteps::masked_causes(), and crashed steps.
-  std::vector<ExitCause> masked_causes;
+  std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().
   std::string text;
   std::vector<std::string> lines;  ///< Without colors and empty lines.
 };

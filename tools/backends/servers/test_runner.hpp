@@ -92,8 +92,8 @@ class TestRunner final : public DeploymentPhase {
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
     RetriedSteps retried_steps{file_reader(*test)};
-    StepCrashes crashes{file_reader(*test)};
-    std::set<std::string> sources = {};  // See TestSources.
+    std::optional<StepCrashes> crashes = {};  // Set by follow_scripts().
+    std::set<std::string> sources = {};       // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.

@@ -59,25 +59,19 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
   output.has_retried_step = count > 0 && are_known(*execution.test, output.failed);
 }
 
-// Without a message, only its program separates one crash of a step from another. `make` marks
-// the crashes that it expects as ignored.
+// Without a message, only its program separates one crash of a step from another.
+// REQUIRES: the command has failed with `status`.
 void TestRunner::add_crashes(const Execution& execution, sim::process::ExitStatus status,
                              TestOutput& output) const {
-  static const LogPattern ignored_crash("] (Error 1[3-5][0-9]|[^E].*) \\(ignored\\)$");
   const auto has_site = [](const ExitCause& each) { return !each.site.empty(); };
-  if ((status.is_success() && output.masked_causes.empty()) || !output.cases.empty() ||
-      has_match(output.lines, ignored_crash) || !execution.progress.test_events().empty() ||
+  if (!output.cases.empty() || !execution.progress.test_events().empty() ||
       std::ranges::any_of(output.script_causes, has_site) ||
-      std::ranges::any_of(output.masked_causes, has_site) ||
       std::ranges::any_of(output.lines, is_failed_check))
     return;
-  const StepCrashes::Crashes crashes = execution.crashes.fatal(status);
+  const StepCrashes::Crashes crashes = execution.crashes->fatal(status);
   if (StepCrashes::is_passed_on(status, crashes))
     std::erase_if(output.script_causes, std::not_fn(&ExitCause::is_step));
-  for (const auto& [cause, crash] : crashes) {
-    (status.is_success() ? output.masked_causes : output.script_causes)
-        .push_back({cause, "", " after the " + cause});
-  }
+  output.script_causes.append_range(causes_of(crashes));
 }
 
 }  // namespace ordeal::tools

@@ -214,7 +214,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
                             check + "); it must fail with that step, or discard the step's output",
                         kUnconfirmedFailureCode);
   }
-  for (const std::string& crash : execution.crashes.lost()) {
+  for (const std::string& crash : execution.crashes->lost()) {
     if (follows_server_failure(execution) || control_.failures().is_known(name, {})) break;
     suspicions_.emplace(name + " succeeded despite the " + crash +
                             "; it must fail with that step, or test its status",
@@ -225,7 +225,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
       control_.failures().is_known(name, {"", cause}))
     return;
   if ((execution.steps && execution.steps->has_target_failed(cause)) ||
-      execution.crashes.contains(cause) ||
+      execution.crashes->contains(cause) ||
       std::ranges::contains(printed_failures(execution.output, execution.make_folders, true), cause,
                             &ExitCause::cause))
     suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',

@@ -24,15 +24,12 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
 // Passes the callbacks of `command` to the member functions of `observer` that have their names.
 // `host` may be null.
 template <class Observer>
-void observe(sim::process::Command& command, [[maybe_unused]] sim::process::Host* host,
-             Observer& observer) {
-  if constexpr (requires { &Observer::on_output; }) {
-    prepend(command.on_output, [&observer, host](int, std::string_view bytes) {
-      observer.on_output(bytes, host != nullptr ? host->last_writer() : 0);
-    });
-    prepend(command.on_redirected_output,
-            std::bind_front(&Observer::on_redirected_output, &observer));
-  }
+void observe(sim::process::Command& command, sim::process::Host* host, Observer& observer) {
+  prepend(command.on_output, [&observer, host](int, std::string_view bytes) {
+    observer.on_output(bytes, host != nullptr ? host->last_writer() : 0);
+  });
+  prepend(command.on_redirected_output,
+          std::bind_front(&Observer::on_redirected_output, &observer));
   prepend(command.on_program_start, std::bind_front(&Observer::on_program_start, &observer));
   if constexpr (requires { &Observer::on_file_read; })
     prepend(command.on_file_read, std::bind_front(&Observer::on_file_read, &observer));
@@ -197,9 +194,9 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   sim::process::Host* host = sim::process::Host::of(*test.node);
   observe(command, host, execution.passed_runners);
   observe(command, host, execution.retried_steps);
-  observe(command, host, execution.crashes);
-  if (!is_guarded(test) || !is_check_cause(control_.failures().guarded.cause)) return;
   const auto parent_of = [host](int process) { return running_process(*host, process).parent; };
+  observe(command, host, execution.crashes.emplace(parent_of, file_reader(test)));
+  if (!is_guarded(test) || !is_check_cause(control_.failures().guarded.cause)) return;
   observe(command, host, execution.checks.emplace(parent_of, file_reader(test)));
 }
 
@@ -242,8 +239,10 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
   prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
-    const std::optional<int> code =
-        steps.on_exit(child, recipe_of(child, host), execution.progress.failed_step());
+    std::optional<Recipe> recipe = recipe_of(child, host);
+    // The observers of follow_scripts() have seen this exit already.
+    if (recipe) recipe->crashes = causes_of(execution.crashes->of_last_child());
+    const std::optional<int> code = steps.on_exit(child, recipe, execution.progress.failed_step());
     if (!code) return;
     host.mask_exit_code(child.id, *code);
     control_.announce(*test.node,

@@ -160,7 +160,7 @@ void TestRunner::add_script_causes(const Execution& execution, std::optional<Exi
                                    TestOutput& output) const {
   const std::optional<TestSteps>& steps = execution.steps;
   if (steps) output.masked_causes = steps->masked_causes();
-  if (status && status->is_success()) return add_crashes(execution, *status, output);
+  if (status && status->is_success()) return;
   const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
   output.script_causes =
       status ? script_failures(*status, text, world_.now() <= execution.error_output_until,

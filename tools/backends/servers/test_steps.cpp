@@ -179,7 +179,7 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child, const std::optiona
   target.has_failed_prerequisite |= std::ranges::any_of(recipe->prerequisites, [this](auto& each) {
     return has_target_failed(each) || has_failed_prerequisite(each);
   });
-  return has_failed ? mask_recipe(recipe->target, output) : code;
+  return has_failed ? mask_recipe(*recipe, output) : code;
 }
 
 std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& process) {
@@ -218,12 +218,15 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
 }
 
 // As in script_failures(), a target counts only if no check, test or other target explains its
-// failure, and an uncaught exception is a failure of its own.
-std::optional<int> TestSteps::mask_recipe(const ExitCause& target, const std::string& output) {
+// failure, and an uncaught exception or a crash is a failure of its own.
+std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::string& output) {
   constexpr ExitStatus kStatusOfMake{2};
-  std::vector<ExitCause> causes = {target};
-  if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
+  std::vector<ExitCause> causes = {recipe.target};
+  if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty()) {
     causes.push_back(std::move(exit));
+  } else if (failed_checks_.empty() && masked_tests_.empty()) {
+    causes.append_range(recipe.crashes);
+  }
   const auto is_masked = [this](const std::string& check) {  // It may be only a part of a line.
     const auto has_check = [&](const std::string& line) { return line.ends_with(check); };
     return std::ranges::any_of(masked_lines_, has_check) || result_lines_.contains(check);

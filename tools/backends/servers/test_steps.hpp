@@ -171,7 +171,7 @@ class TestSteps {
   std::optional<int> mask_grep(const sim::process::ChildExit& grep, const std::string& results);
   std::optional<int> mask_script(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> mask_step(const sim::process::ChildExit& child, const Process& process);
-  std::optional<int> mask_recipe(const ExitCause& target, const std::string& output);
+  std::optional<int> mask_recipe(const Recipe& recipe, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> end_masked_run(const sim::process::ChildExit& child, const Process& process);
   void note_checks_beside_tap(Process& process) const;
