@@ -133,6 +133,7 @@ Words ScriptSource::status_variables() const {
 }
 
 bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
+  static const LogPattern failed_exit("^exit +[1-9]");
   const std::vector<std::size_t> mentions = mentions_of(step);
   return !is_python_ && !mentions.empty() &&
          std::ranges::all_of(mentions, [this](std::size_t call) {
@@ -142,7 +143,7 @@ bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
              const Statement& each = statements_[i];
              if (each.condition == call && !own.keyword.empty() &&
                  !check_patterns().test.match(own.text) && !follows_failed_program(i) &&
-                 (each.is_in_report || check_patterns().failed_exit.match(each.text)))
+                 (each.is_in_report || failed_exit.match(each.text)))
                return true;
            }
            return false;

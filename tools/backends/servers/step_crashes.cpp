@@ -1,7 +1,6 @@
 #include "tools/backends/servers/step_crashes.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -56,19 +55,6 @@ void StepCrashes::on_file_read(const std::string& path, int process) {
     entry->second.paths_read.insert(path);
 }
 
-// `make` reports a failed line at once, even if it is silent, unless it ignores that error.
-void StepCrashes::on_output(std::string_view bytes, int process) {
-  static const LogPattern error("\\*\\*\\* \\[.*] (Error ([0-9]+))?");
-  const auto entry = running_.find(process);
-  if (entry == running_.end() || entry->second.unreported.empty()) return;
-  Process& make = entry->second;
-  std::map<int, Crashes> lines = std::exchange(make.unreported, {});
-  const std::vector<std::string> parts = error.groups(std::string(bytes));
-  if (parts.empty()) return;
-  make.crashes.merge(lines[std::atoi(parts[2].c_str())]);
-  make.ends_with_crash = !make.crashes.empty();
-}
-
 // A subshell belongs to the script that has forked it. Returns null if there is none.
 StepCrashes::Process* StepCrashes::owner_of(int process) {
   while (process != 0 && !running_.contains(process)) process = parent_of_(process);
@@ -84,11 +70,10 @@ void StepCrashes::on_child_exit(const sim::process::ChildExit& child) {
   of_last_child_ = step.mapped().fatal(child.status);
   if (child.status.is_crash() && !child.was_terminated) note_crash(child, step.mapped(), *parent);
   if (child.program.ignores_interrupt) return;
-  if (is_make(parent->program.name)) {
-    if (!of_last_child_.empty()) parent->unreported[child.status.code].insert_range(of_last_child_);
-    return;
-  }
   parent->crashes.insert_range(of_last_child_);
+  // If `make` ignores a crash and its other failures are known, it succeeds.
+  parent->has_recorded_crash |=
+      !of_last_child_.empty() && (is_make(child.program.name) || is_make(parent->program.name));
   parent->ends_with_crash =
       !of_last_child_.empty() ||
       (parent->ends_with_crash && is_standard_utility(child.program) && child.status.is_success());

@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -32,8 +31,6 @@ class StepCrashes {
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_file_read(const std::string& path, int process);
-  void on_output(std::string_view bytes, int process);
-  void on_redirected_output(std::string_view bytes, int process) { on_output(bytes, process); }
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns true if a step has crashed with this cause, and its script has not expected that.
@@ -57,9 +54,6 @@ class StepCrashes {
     std::set<std::string> lost = {};  // They count only if it succeeds.
     bool has_recorded_crash = false;
     bool ends_with_crash = false;  // Only successful utilities have run since the last one.
-    // For `make`: the crashes of the failed recipe lines that it may yet ignore, by their exit
-    // code. That is 0 for a signal.
-    std::map<int, Crashes> unreported = {};
   };
 
   Process* owner_of(int process);

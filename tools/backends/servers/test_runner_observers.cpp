@@ -24,12 +24,15 @@ void prepend(std::function<void(Values...)>& callback, auto first) {
 // Passes the callbacks of `command` to the member functions of `observer` that have their names.
 // `host` may be null.
 template <class Observer>
-void observe(sim::process::Command& command, sim::process::Host* host, Observer& observer) {
-  prepend(command.on_output, [&observer, host](int, std::string_view bytes) {
-    observer.on_output(bytes, host != nullptr ? host->last_writer() : 0);
-  });
-  prepend(command.on_redirected_output,
-          std::bind_front(&Observer::on_redirected_output, &observer));
+void observe(sim::process::Command& command, [[maybe_unused]] sim::process::Host* host,
+             Observer& observer) {
+  if constexpr (requires { &Observer::on_output; }) {
+    prepend(command.on_output, [&observer, host](int, std::string_view bytes) {
+      observer.on_output(bytes, host != nullptr ? host->last_writer() : 0);
+    });
+    prepend(command.on_redirected_output,
+            std::bind_front(&Observer::on_redirected_output, &observer));
+  }
   prepend(command.on_program_start, std::bind_front(&Observer::on_program_start, &observer));
   if constexpr (requires { &Observer::on_file_read; })
     prepend(command.on_file_read, std::bind_front(&Observer::on_file_read, &observer));
