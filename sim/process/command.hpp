@@ -123,7 +123,7 @@ struct Command {
   std::function<void(int process)> on_network_use = {};
   /// Likewise, for each attempt to open a TCP connection, and each connection to a Unix socket.
   /// `peer` may be the process's own node.
-  std::function<void(NodeId peer)> on_connect = {};
+  std::function<void(NodeId peer, int process)> on_connect = {};
   /// Likewise, when the first thread of a process waits for this one child, or only polls it.
   std::function<void(int child, bool is_poll)> on_wait = {};
   std::vector<MaskedResult> masked_results = {};

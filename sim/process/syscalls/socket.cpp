@@ -82,7 +82,7 @@ Result sys_connect(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const auto& on_connect = call.process.job->command.on_connect;
   const bool is_local = socket->family == AF_UNIX && socket->kind == SOCK_STREAM && result == 0;
   const NodeId peer = is_local ? call.kernel.node.id() : socket->peer_node();
-  if (on_connect && peer != kNoNode) on_connect(peer);
+  if (on_connect && peer != kNoNode) on_connect(peer, call.process.id);
   if (result != -EINPROGRESS && result != -EALREADY) return result;
   socket->awaits_output = true;
   if (socket->flags & O_NONBLOCK) return result;

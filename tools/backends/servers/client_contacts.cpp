@@ -86,6 +86,11 @@ bool is_auxiliary(const NodeGroup& group) {
          (is_named_like_mock(group.name) || support.match(lower_case(group.name)));
 }
 
+bool is_named_like_application(const NodeGroup& group) {
+  static const LogPattern name("(^|[^a-z])(api|app|application|backend|server|service)([^a-z]|$)");
+  return name.match(lower_case(group.name)).has_value();
+}
+
 // Returns the file name of the program or of its script.
 std::string program_name(const sim::process::ExecutedProgram& program) {
   return first_word(step_name(program));
@@ -124,6 +129,11 @@ std::optional<std::string> missing_system_contact(
              ", which has `auxiliary: false`; check the addresses that they use";
     }
   }
+  // Beside an idle application, a group with any other name may only support it.
+  const bool has_idle_application = std::ranges::any_of(deployment.groups, [&](const auto& group) {
+    return is_named_like_application(group) && !is_auxiliary(group) && !group.replicas &&
+           std::ranges::contains(unused, group.name);
+  });
   std::optional<std::string> helper, idle;
   bool has_used_system = false;
   for (const sim::NodeId id : servers) {
@@ -135,7 +145,8 @@ std::optional<std::string> missing_system_contact(
     const auto mock = has_several_ports && !is_stated && programs.contains(id)
                           ? programs.at(id).only_sender()
                           : std::nullopt;
-    if (is_auxiliary(group)) {
+    if (is_auxiliary(group) || (has_idle_application && !is_stated && !is_unused &&
+                                !group.replicas && !is_named_like_application(group))) {
       if (reached.contains(id)) helper = group.name;
     } else if (is_unused && !group.replicas) {
       idle = group.name;

@@ -36,7 +36,8 @@ class NodePrograms {
 
 /// Returns why the clients and tests say nothing about the system under test: they have missed a
 /// group with `auxiliary: false`, or have used only auxiliary servers while another was idle. By
-/// default, a group is auxiliary if it is named like a mock, an exporter, a proxy or a cache.
+/// default, a group is auxiliary if it is named like a mock, an exporter, a proxy or a cache,
+/// or if only idle groups are named like an application.
 std::optional<std::string> missing_system_contact(
     sim::World& world, const Deployment& deployment, const ContactGraph& contacts,
     const std::map<sim::NodeId, NodePrograms>& programs);

@@ -57,10 +57,11 @@ class RecoveryPhase final : public DeploymentPhase {
   }
 
   bool holds_clients() const override {
-    return std::ranges::any_of(baselines_, &StateBaseline::holds_clients);
+    return std::ranges::any_of(baselines_, &StateBaseline::is_reading);
   }
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
+    for (const StateBaseline& baseline : baselines_) baseline.add_warnings(warnings);
     warnings.insert(warnings.end(), doubts_.begin(), doubts_.end());
   }
 

@@ -69,6 +69,7 @@ class ReplicaPhase final : public DeploymentPhase {
   }
 
   void add_warnings(std::vector<protocols::Warning>& warnings) const override {
+    for (const StateBaseline& baseline : baselines_) baseline.add_warnings(warnings);
     for (const Group& group : groups_) {
       if (group.doubt && !group.has_evidence) warnings.push_back(*group.doubt);
     }
@@ -76,7 +77,7 @@ class ReplicaPhase final : public DeploymentPhase {
 
   bool rechecks_readiness() const override { return false; }
   bool holds_clients() const override {
-    return std::ranges::any_of(baselines_, &StateBaseline::holds_clients) ||
+    return std::ranges::any_of(baselines_, &StateBaseline::is_reading) ||
            std::ranges::any_of(groups_, [](const Group& each) { return !!each.comparison; });
   }
 

@@ -34,11 +34,6 @@ bool selects_failed_tests(const ExecutedProgram& program) {
   return has_match(program.arguments, option);
 }
 
-bool only_waits(const ExecutedProgram& program) {
-  static const LogPattern name("^(sleep|date|expr|seq|test|\\[|true|printf|echo)$");
-  return name.match(program.name).has_value();
-}
-
 bool only_copies(const ExecutedProgram& program) {
   static const LogPattern name("^(tee|cat|tail|grep)$");
   return name.match(program.name).has_value();
@@ -54,14 +49,13 @@ void RetriedSteps::on_program_start(const ExecutedProgram& program, int process,
   } else {
     begin_step(program, scripts_[process]);
   }
-  if (program.name == "sleep" && running_.contains(parent)) running_[parent].own_checks.clear();
-  lost_checks_.merge(lost_checks_of(scripts_[process]));
+  lost_checks_.merge(scripts_[process].lost_checks);
   scripts_[process] = {program, process};
   if (only_copies(program)) copiers_.insert(process);
 }
 
 void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
-  if (only_waits(program) || only_copies(program)) return;
+  if (only_waits(program.name) || only_copies(program)) return;
   const auto is_same = [&](const ExecutedProgram& each) { return is_repetition(each, program); };
   if (std::ranges::any_of(script.passed, is_same)) {  // This is a loop that goes on in any case.
     std::erase_if(retried_, [&](const Step& each) { return is_same(each.program); });
@@ -109,22 +103,8 @@ void RetriedSteps::on_redirected_output(std::string_view bytes, int process) {
 
 void RetriedSteps::note_failed_checks(std::string_view bytes, int process) {
   if (!bytes.contains("FAIL")) return;
-  for (const ExitCause& check : printed_failures(bytes)) {
+  for (const ExitCause& check : printed_failures(bytes))
     running_[process].failed_checks.insert(check.cause);
-    if (printed_checks_.insert(check.cause).second)
-      running_[process].own_checks.insert(check.cause);
-  }
-}
-
-// A function that returns a failure may be retried or expected to fail without a new process.
-// REQUIRES: `script` has succeeded.
-std::set<std::string> RetriedSteps::lost_checks_of(const Script& script) const {
-  std::set<std::string> checks = script.lost_checks;
-  const auto own = running_.find(script.process);
-  if (own != running_.end() && !own->second.own_checks.empty() &&
-      is_shell_utility(script.program.name) && source_of(script).reports_without_returning())
-    checks.insert_range(own->second.own_checks);
-  return checks;
 }
 
 void RetriedSteps::on_file_read(const std::string& path, int process) {
@@ -147,7 +127,7 @@ void RetriedSteps::on_file_created(const std::string& path, int process) {
 
 void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   const auto ended = scripts_.extract(child.id);
-  if (ended && child.status.is_success()) lost_checks_.merge(lost_checks_of(ended.mapped()));
+  if (ended && child.status.is_success()) lost_checks_.insert_range(ended.mapped().lost_checks);
   auto entry = running_.extract(child.id);
   if (!entry) return;
   Step& step = entry.mapped();
@@ -157,9 +137,6 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   if (!child.status.is_success())
     running_[child.parent].failed_checks.insert(step.failed_checks.begin(),
                                                 step.failed_checks.end());
-  const bool is_subshell = step.program.name.empty();
-  if (is_subshell && child.status.is_success())
-    running_[child.parent].own_checks.merge(step.own_checks);
   step.ended = child.ended;
   if (step.has_written_file && scripts_.contains(child.parent)) {
     for (Step& failed : scripts_[child.parent].failed)
@@ -173,8 +150,9 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   Script& script = scripts_[child.parent];
   if (!step.failed_checks.empty()) {
     const ScriptSource source = source_of(script);
-    const bool may_be_job = is_subshell || step.program.ignores_interrupt;
-    if (source.discards_status_of(step.program) || (may_be_job && source.discards_status_of_jobs()))
+    const bool may_be_job = step.program.name.empty() || step.program.ignores_interrupt;
+    if (source.discards_status_of(step.program) || source.overlooks_failure_of(step.program) ||
+        (may_be_job && source.discards_status_of_jobs()))
       script.lost_checks.insert_range(step.failed_checks);
   }
   script.failed.push_back(std::move(step));
@@ -182,7 +160,7 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
 
 std::set<std::string> RetriedSteps::lost_checks() const {
   std::set<std::string> checks = lost_checks_;
-  for (const auto& [process, script] : scripts_) checks.merge(lost_checks_of(script));
+  for (const auto& [process, script] : scripts_) checks.insert_range(script.lost_checks);
   return checks;
 }
 

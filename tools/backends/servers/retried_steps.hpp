@@ -36,7 +36,6 @@ class RetriedSteps {
   bool have_succeeded() const;
   /// Returns the causes of the `FAIL:` lines, even redirected ones, of the failed steps whose
   /// status is lost: their script never reads the status, or repeats the step unconditionally.
-  /// Also returns those that a shell has printed itself before it has succeeded.
   /// REQUIRES: the command has succeeded.
   std::set<std::string> lost_checks() const;
   /// Returns the output and the reports of the command, without those of the retried steps.
@@ -49,9 +48,6 @@ class RetriedSteps {
     std::set<int> processes = {};  // Those of its descendants and itself that have had output.
     std::string redirected_output = {};        // Written by `processes`.
     std::set<std::string> failed_checks = {};  // Also those of its failed children.
-    // The checks that it or its successful subshells were the first to print. A `sleep` afterwards
-    // clears them, because the script may be polling.
-    std::set<std::string> own_checks = {};
     sim::Duration ended = {};
     bool has_written_file = false;
     bool is_latest = true;       // Its script has only waited since.
@@ -72,7 +68,6 @@ class RetriedSteps {
   void begin_step(const sim::process::ExecutedProgram& program, Script& script);
   ScriptSource source_of(const Script& script) const;
   void note_failed_checks(std::string_view bytes, int process);
-  std::set<std::string> lost_checks_of(const Script& script) const;
   void note_repetition(const sim::process::ExecutedProgram& program, bool has_failed);
 
   FileReader read_file_;
@@ -82,7 +77,6 @@ class RetriedSteps {
   std::map<int, Step> running_;                      // These two are by process id.
   std::map<int, Script> scripts_;
   std::vector<Step> retried_;
-  std::set<std::string> printed_checks_;
   std::set<std::string> lost_checks_;  // Those of the scripts that have ended.
 };
 

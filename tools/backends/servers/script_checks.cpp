@@ -23,16 +23,6 @@ bool is_utility(const sim::process::ExecutedProgram& program) {
   return is_shell_utility(program.name) && !runs_scripts(program.name);
 }
 
-// Returns step_name() with the last word of the path of a URL, which it omits if that has a port.
-std::string request_name(const sim::process::ExecutedProgram& program) {
-  static const LogPattern url("^[^ ]+:[0-9]+(/[^ ?]*)?/([A-Za-z][-A-Za-z_.]*)/?(\\?|$)");
-  for (const std::string& argument : program.arguments) {
-    if (const auto parts = url.groups(argument); !parts.empty())
-      return step_name(program) + ' ' + parts[2];
-  }
-  return step_name(program);
-}
-
 // Returns the words of the name of a check, in a `FAIL:` line or a line that skips it.
 std::set<std::string> name_words(const std::string& text) {
   static const LogPattern separator("[^A-Za-z0-9_]+"),
@@ -46,39 +36,25 @@ std::set<std::string> name_words(const std::string& text) {
 
 }  // namespace
 
-// A subshell belongs to the script that has forked it.
-int ScriptChecks::program_of(int process) const {
-  while (process != 0 && !running_.contains(process)) process = parent_of_(process);
-  return process;
-}
-
-void ScriptChecks::on_program_start(const sim::process::ExecutedProgram& program, int process,
-                                    int parent) {
-  running_[process] = {program, program_of(parent)};
+void ScriptChecks::on_program_start(const sim::process::ExecutedProgram& program, int process) {
+  running_[process] = {};
   steps_.insert({step_name(program), request_name(program)});
 }
 
-void ScriptChecks::on_file_read(const std::string& path, int process) {
-  const auto entry = running_.find(process);
-  if (entry != running_.end() && runs_scripts(entry->second.program.name))
-    entry->second.paths_read.insert(path);
+void ScriptChecks::on_output(std::string_view bytes, int process, bool is_visible) {
+  const int writer = programs_.owner_of(process);
+  read_lines(bytes, writer);
+  if (is_visible && writer != 0)
+    running_[writer].has_output = running_[writer].has_printed_since = true;
 }
 
-void ScriptChecks::on_output(std::string_view bytes, int process) {
-  on_redirected_output(bytes, process);
-  if (const int writer = program_of(process)) {
-    running_[writer].has_output = true;
-    running_[writer].has_printed_since = true;
-  }
-}
-
-void ScriptChecks::on_redirected_output(std::string_view bytes, int process) {
+void ScriptChecks::read_lines(std::string_view bytes, int writer) {
   static const LogPattern skip("(^|[^a-z] |\\[)(SKIP|[Ss]kip)"),
       total("[Ss]kipped[:=]? *[0-9]|[0-9] [Ss]kipped");
   const auto has = [&](const char* text) { return bytes.contains(text); };
   if (!has("FAIL") && !has("SKIP") && !has("kip")) return;
   for (const std::string& line : visible_lines(bytes)) {
-    if (is_failed_check(line)) add_failed_check(line, program_of(process));
+    if (is_failed_check(line)) add_failed_check(line, writer);
     if (skip.match(line) && !total.match(line)) skip_lines_.push_back(line);
   }
 }
@@ -90,23 +66,25 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
   const auto is_message = [&](const std::string& argument) {
     return argument.contains(' ') && line.contains(argument);
   };
-  const Process* script = &running_.at(writer);
   // A program that only prints its arguments does not run if the check passes.
-  if (running_.contains(script->parent) &&
-      std::ranges::any_of(script->program.arguments, is_message))
-    script = &running_.at(script->parent);
-  if (script->parent != 0) entry->second.push_back(step_name(script->program));
-  if (const std::string step = checking_step(*script, line); !step.empty())
+  if (const CommandPrograms::Process& own = *programs_.find(writer);
+      programs_.find(own.parent) != nullptr &&
+      std::ranges::any_of(own.program.arguments, is_message))
+    writer = own.parent;
+  const CommandPrograms::Process& script = *programs_.find(writer);
+  if (script.parent != 0) entry->second.push_back(step_name(script.program));
+  if (const std::string step = checking_step(writer, line); !step.empty())
     entry->second.push_back(step);
 }
 
 // Returns an empty string if there is none. A utility often only filters the output of the program
 // before it.
-std::string ScriptChecks::checking_step(const Process& script, const std::string& line) const {
+std::string ScriptChecks::checking_step(int id, const std::string& line) {
+  const Process& script = running_[id];
   for (const std::string& step : script.failed_steps) {
     if (has_word(line, step.substr(0, step.find_first_of(". ")))) return step;
   }
-  const ScriptSource source(script.program, script.paths_read, read_file_);
+  const ScriptSource source = programs_.source_of(*programs_.find(id));
   std::vector<sim::process::ExecutedProgram> steps(script.recent_steps.rbegin(),
                                                    script.recent_steps.rend());
   std::erase_if(steps, [&](const auto& step) { return source.runs_only_after_failure(step); });
@@ -118,11 +96,12 @@ std::string ScriptChecks::checking_step(const Process& script, const std::string
 void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
   constexpr std::size_t kRecentStepsMax = 16;
   const auto entry = running_.extract(child.id);
-  if (!entry || !running_.contains(entry.mapped().parent)) return;
-  const Process& step = entry.mapped();
+  if (!entry || !running_.contains(programs_.find(child.id)->parent)) return;
+  const CommandPrograms::Process& step = *programs_.find(child.id);
   Process& script = running_.at(step.parent);
   const bool is_failed_program = !child.status.is_success() && !is_utility(step.program);
-  if (!may_perform_check(step.program.name) || (step.has_output && !is_failed_program)) return;
+  if (!may_perform_check(step.program.name) || (entry.mapped().has_output && !is_failed_program))
+    return;
   if (is_failed_program) script.failed_steps.insert(step_name(step.program));
   auto& recent = script.recent_steps;
   if (std::exchange(script.has_printed_since, false)) recent.clear();

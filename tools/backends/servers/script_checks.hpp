@@ -2,31 +2,25 @@
 // Finds the programs with which a script has performed a failed check. A script prints nothing for
 // a check that it skips, so only these programs show that the check still runs.
 
-#include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
-#include "sim/process/command.hpp"
-#include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/servers/command_programs.hpp"
 
 namespace ordeal::tools {
 
 /// Observes the processes of one test command.
 class ScriptChecks {
  public:
-  /// `parent_of` returns the parent of a running process, or 0.
-  ScriptChecks(std::function<int(int process)> parent_of, FileReader read_file)
-      : parent_of_(std::move(parent_of)), read_file_(std::move(read_file)) {}
+  /// `programs` must outlive this object, and know each process during its callbacks.
+  explicit ScriptChecks(const CommandPrograms& programs) : programs_(programs) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
-  void on_file_read(const std::string& path, int process);
-  void on_output(std::string_view bytes, int process);
-  void on_redirected_output(std::string_view bytes, int process);
+  void on_program_start(const sim::process::ExecutedProgram& program, int process);
+  void on_output(std::string_view bytes, int process, bool is_visible);
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns the step_name() of each program that has begun.
@@ -40,22 +34,18 @@ class ScriptChecks {
 
  private:
   struct Process {
-    sim::process::ExecutedProgram program;
-    int parent = 0;  // The nearest ancestor that has begun a program.
     bool has_output = false;
-    std::set<std::string> paths_read = {};
     std::set<std::string> failed_steps = {};
     // The latest children that may have performed a check, since the process last printed anything.
     std::vector<sim::process::ExecutedProgram> recent_steps = {};
     bool has_printed_since = false;  // `recent_steps` are from before that.
   };
 
-  int program_of(int process) const;
-  std::string checking_step(const Process& script, const std::string& line) const;
+  std::string checking_step(int id, const std::string& line);
+  void read_lines(std::string_view bytes, int writer);
   void add_failed_check(const std::string& line, int writer);
 
-  std::function<int(int)> parent_of_;
-  FileReader read_file_;
+  const CommandPrograms& programs_;
   std::map<int, Process> running_;
   std::set<std::string> steps_;
   std::map<std::string, std::vector<std::string>> failed_;

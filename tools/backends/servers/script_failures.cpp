@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -60,13 +61,17 @@ std::string without_ids(const std::string& text, bool is_test_name) {
 }
 
 // Returns the words of a `FAIL:` line that name its check although message_pattern() takes them for
-// values: the file, number or quoted name of a test, and a path with N for its ids.
+// values: the file, number or quoted name of a test, a path with N for its ids, and the
+// status that a request of HTTP should have.
 std::vector<std::string> check_names(const std::string& line) {
   static const LogPattern punctuation("^[[(\"']+|[])\"':,;.]+$"),
       script("^\\./|\\.(sh|py|js|rb|pl|t|bats)$"),
       test("(^|[/_-])([Tt]est|[Ss]pec|[Cc]heck)s?([^a-z]|$)"), varying("^/(tmp|var|dev)/|://|="),
       path("/.*[A-Za-z]|[A-Za-z].*/"), mark("FAIL(ED)?[]:]$"),
-      precedes_number("^([Tt]est|[Cc]ase)$"), precedes_name("^([Tt]est|[Cc]ase|[Ss]tep|[Cc]heck)$");
+      precedes_number("^([Tt]est|[Cc]ase)$"), precedes_name("^([Tt]est|[Cc]ase|[Ss]tep|[Cc]heck)$"),
+      status_code(
+          "(GET|PUT|POST|PATCH|DELETE|HEAD) .* (should )?(returns?|responds with|gives|is) "
+          "([2-5][0-2][0-9])($|[ ,:])");
   std::vector<std::string> names;
   std::string previous;
   char quote = 0;  // The character that ends the current name.
@@ -89,6 +94,7 @@ std::vector<std::string> check_names(const std::string& line) {
     if (word.find(quote, 1) != word.npos) quote = 0;
     previous = word;
   }
+  if (const auto parts = status_code.groups(line); !parts.empty()) names.push_back(parts[4]);
   return names;
 }
 
@@ -233,6 +239,13 @@ void request_target_names(sim::process::Command& command) {
                   command);
 }
 
+void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
+  for (const auto& [cause, step] : steps) {
+    if (step.site.empty() || !std::ranges::contains(causes, step.site, &ExitCause::site))
+      causes.push_back({cause, "", " after the " + cause});
+  }
+}
+
 std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host) {
   const auto make = is_make(child.parent_name) ? host.find_process(child.parent) : std::nullopt;
   if (!make) return std::nullopt;
@@ -272,7 +285,10 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
   std::vector<std::string> lines = split_at(output, '\n');
   std::erase(lines, "");
   std::vector<ExitCause> causes = printed_failures(output, folders);
-  if (causes.empty()) return {exit_cause(status, output, {}, ends_with_message)};
+  if (causes.empty()) causes = {exit_cause(status, output, {}, ends_with_message)};
+  if (std::ranges::none_of(lines, is_failed_check))
+    add_causes(causes, printed_errors(status, output));
+  if (!causes.front().is_step) return causes;
   if (has_unnamed_check(lines)) causes.push_back(failed_step("a check without a name"));
   if (status.signal == 0 && (is_failed_check(lines.back()) ||
                              (lines.back().starts_with("Failed: ") && summary.match(lines.back()))))
@@ -280,7 +296,7 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
   const ExitCause last =
       exit_cause(status, output, {}, ends_with_message && !summary.match(lines.back()));
   if (status.signal == 0 && last.cause == exit_cause(status, "").cause) return causes;
-  causes.push_back(last);
+  add_causes(causes, {last});
   return causes;
 }
 

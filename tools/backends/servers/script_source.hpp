@@ -2,6 +2,7 @@
 // Reads the source of a script, to learn how it uses the exit status of a step. Its system calls do
 // not show that: `a || a` and `a; a` make the same ones if `a` fails at first.
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -17,9 +18,21 @@ namespace ordeal::tools {
 /// Returns the first constant words of a command line, without its interpreter, options and
 /// folders, e.g. "redis-cli get balance" or "money.sh".
 std::string step_name(const sim::process::ExecutedProgram& program);
+/// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port.
+std::string request_name(const sim::process::ExecutedProgram& program);
+/// Returns true if that name begins with one such as "test_money" or "smoke.sh", but not with that
+/// of a health check.
+bool is_named_like_test(const sim::process::ExecutedProgram& program);
 
 class ScriptSource {
  public:
+  /// How a script may rightly succeed after a failed check.
+  enum class Recovery : std::uint8_t {
+    none,
+    by_repetition,  ///< It retries the check, but may also give up.
+    certain         ///< It expects the failure, or goes on only once the check has passed.
+  };
+
   /// The source consists of the arguments of `interpreter` and the files that its process has read.
   /// It is empty unless that is a shell or Python.
   ScriptSource(const sim::process::ExecutedProgram& interpreter,
@@ -38,12 +51,15 @@ class ScriptSource {
   /// Returns true if the script is a shell that runs `step` in the foreground, and neither tests
   /// its status nor stops at its failure. A later step, or a later round of a loop, replaces the
   /// status.
-  bool ignores_crash_of(const sim::process::ExecutedProgram& step) const;
+  bool overlooks_failure_of(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script waits for its background jobs, but only by a `wait` without
   /// operands, which always succeeds.
   bool discards_status_of_jobs() const;
-  /// Returns true if the script has a `FAIL:` message, and no function of it returns a failure.
-  bool reports_without_returning() const;
+  /// Returns true if a failure of `step` leads straight to an exit, as in `step || exit 1`.
+  bool exits_after(const sim::process::ExecutedProgram& step) const;
+  /// `line` is a `FAIL:` line, or a line `not ok` of TAP, that the script has printed. Returns
+  /// nothing if it has no such message, and has thus only passed the line on.
+  std::optional<Recovery> recovery_from(const std::string& line) const;
   /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
   /// a statement whose status is discarded. `step || true` shows that a failure is expected.
   bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;
@@ -69,6 +85,7 @@ class ScriptSource {
 
  private:
   class Forcing;
+  class Recoveries;
 
   // A file, or an argument if `path` is empty.
   struct Part {
@@ -119,6 +136,7 @@ class ScriptSource {
   void find_branches();
   std::optional<std::size_t> condition_of_branch(std::size_t index) const;
   std::vector<std::size_t> mentions_of(const sim::process::ExecutedProgram& step) const;
+  bool is_else(std::size_t index) const;
   bool follows_failed_program(std::size_t index) const;
   std::set<std::string> status_variables() const;
   bool stops_at_errors() const;

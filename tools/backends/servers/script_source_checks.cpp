@@ -91,6 +91,18 @@ bool ScriptSource::runs_only_after_failure(const ExecutedProgram& step) const {
   });
 }
 
+// Returns true if statement `index` runs when its condition, as a whole, is false.
+bool ScriptSource::is_else(std::size_t index) const {
+  const std::size_t condition = *statements_[index].condition;
+  const Statement& own = statements_[condition];
+  if (!own.connector.empty())
+    return own.connector == "||" ||
+           (index > condition + 1 && statements_[condition + 1].connector == "||");
+  return std::ranges::any_of(
+      std::span(statements_).subspan(condition + 1, index - condition),
+      [&](const Statement& each) { return each.begins_branch && each.depth == own.depth + 1; });
+}
+
 // Returns true if statement `index` runs only if the program of its condition has failed.
 bool ScriptSource::follows_failed_program(std::size_t index) const {
   const std::size_t condition = *statements_[index].condition;
@@ -139,10 +151,10 @@ bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
          std::ranges::all_of(mentions, [this](std::size_t call) {
            const Statement& own = statements_[call];
            if (own.keyword == "!" && own.connector.empty()) return true;
+           if (own.keyword.empty() || check_patterns().test.match(own.text)) return false;
            for (std::size_t i = call + 1; i < statements_.size(); ++i) {
              const Statement& each = statements_[i];
-             if (each.condition == call && !own.keyword.empty() &&
-                 !check_patterns().test.match(own.text) && !follows_failed_program(i) &&
+             if (each.condition == call && !follows_failed_program(i) &&
                  (each.is_in_report || failed_exit.match(each.text)))
                return true;
            }
@@ -150,9 +162,13 @@ bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
          });
 }
 
-bool ScriptSource::reports_without_returning() const {
-  static const LogPattern failed_return("^(return +[^0]|false$)");
-  return has_statement(check_patterns().failure_text) && !has_statement(failed_return);
+bool ScriptSource::exits_after(const ExecutedProgram& step) const {
+  const std::set<std::size_t> calls = calls_of_test_program(step);
+  return !calls.empty() && std::ranges::all_of(calls, [this](std::size_t call) {
+    return call + 1 < statements_.size() && statements_[call + 1].condition == call &&
+           follows_failed_program(call + 1) &&
+           check_patterns().failed_exit.match(statements_[call + 1].text);
+  });
 }
 
 bool ScriptSource::stops_at_errors() const {

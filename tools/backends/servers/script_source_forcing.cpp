@@ -98,7 +98,7 @@ class ScriptSource::Forcing {
     if (const Statement* inner = own.condition ? &all_[*own.condition] : nullptr;
         inner != nullptr && !has_record && !source_.is_python_ && inner->condition &&
         inner->text.starts_with('[') && inner->text.ends_with(']') && is_beside_record(*inner)) {
-      guards_[*inner->condition] = {inner->text, is_else(index) == inner->is_negated};
+      guards_[*inner->condition] = {inner->text, source_.is_else(index) == inner->is_negated};
       return avoid(*own.condition, is_named, true);
     }
     if (own.condition) return switch_branch(index, false, has_record);
@@ -148,7 +148,8 @@ class ScriptSource::Forcing {
                check_patterns().recorded_failure.match(each.text);
       const auto other = static_cast<std::size_t>(&each - all_.data());
       return check_patterns().failure_text.match(each.text) &&
-             !all_[*own.condition].text.starts_with("case ") && is_else(other) != is_else(index);
+             !all_[*own.condition].text.starts_with("case ") &&
+             source_.is_else(other) != source_.is_else(index);
     });
   }
 
@@ -185,23 +186,11 @@ class ScriptSource::Forcing {
     }
   }
 
-  // Returns true if statement `index` runs when its condition, as a whole, is false.
-  bool is_else(std::size_t index) const {
-    const std::size_t condition = *all_[index].condition;
-    const Statement& own = all_[condition];
-    if (!own.connector.empty())
-      return own.connector == "||" ||
-             (index > condition + 1 && all_[condition + 1].connector == "||");
-    return std::ranges::any_of(
-        std::span(all_).subspan(condition + 1, index - condition),
-        [&](const Statement& each) { return each.begins_branch && each.depth == own.depth + 1; });
-  }
-
   // Makes the branch with statement `index` always run, or never.
   void switch_branch(std::size_t index, bool runs, bool has_record) {
     const std::size_t condition = *all_[index].condition;
     const Statement& own = all_[condition];
-    const bool outcome = is_else(index) != runs;
+    const bool outcome = source_.is_else(index) != runs;
     is_exact_ &= (has_record || is_repair_recorded(condition, outcome) ||
                   repair_earlier_record(condition, outcome)) &&
                  !has_passed_flag(own);
@@ -209,7 +198,7 @@ class ScriptSource::Forcing {
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const Statement& each = all_[i];
       // The checks of the other branch may depend on this one.
-      is_exact_ &= each.condition != condition || is_else(i) == is_else(index) ||
+      is_exact_ &= each.condition != condition || source_.is_else(i) == source_.is_else(index) ||
                    each.is_message() || (each.keyword.empty() && each.connector.empty());
       if (i == condition || repeats(i, condition))
         force(i, outcome != (each.is_negated != own.is_negated));

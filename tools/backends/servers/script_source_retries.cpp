@@ -267,7 +267,7 @@ bool ScriptSource::records_failure_of(const ExecutedProgram& step) const {
 
 // The last statement of a function passes its status on to a caller that may test it. A script that
 // expects the crash may search its message instead.
-bool ScriptSource::ignores_crash_of(const ExecutedProgram& step) const {
+bool ScriptSource::overlooks_failure_of(const ExecutedProgram& step) const {
   static const LogPattern piped_search("(2>&1 *\\||\\|&) *grep "),
       crash_search("grep .*([Aa]ssert|[Aa]bort|[Ss]eg(mentation|fault)|panic)");
   const std::set<std::size_t> calls = calls_of_test_program(step);

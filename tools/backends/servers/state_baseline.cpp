@@ -1,5 +1,7 @@
 #include "tools/backends/servers/state_baseline.hpp"
 
+#include "tools/core/run/evidence.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -26,20 +28,24 @@ void StateBaseline::read_when_started() {
     world.kernel().at(world.now() + std::chrono::milliseconds(5), [this] { read_when_started(); });
     return;
   }
-  // `time.run` does not wait for the reading, unless there are tests.
-  if (!context_.control.deployment().tests) {
-    const sim::Duration client_delay_max =
-        std::max<sim::Duration>(context_.control.run_time() / 4, std::chrono::milliseconds(100));
-    world.kernel().at(world.now() + client_delay_max, [this] { is_late_ = true; });
-  }
   // A fault may pause the node meanwhile.
   world.kernel().at(world.now() + kReadingTimeout, [this] { initial_->is_over = true; });
   initial_->is_over = !world.is_up(node_.id());
   if (initial_->is_over) return;
-  node_.spawn("state command", [this] {
+  node_.spawn("state command", [this, began = world.now()] {
     read_replica_state(context_.control, node_, group_.replicas->state, kReadingTimeout,
                        "initial state", initial_);
+    duration_ = context_.world.now() - began;
   });
+}
+
+// `time.run` does not wait for the reading, unless there are tests.
+void StateBaseline::add_warnings(std::vector<protocols::Warning>& warnings) const {
+  if (context_.control.deployment().tests || duration_ <= context_.control.run_time() / 4) return;
+  warnings.push_back(
+      {kUnusedSetupCode,
+       "the clients waited for the first run of replicas.state of " + group_.name +
+           " for more than a quarter of time.run; raise time.run, or use a faster command"});
 }
 
 }  // namespace ordeal::tools

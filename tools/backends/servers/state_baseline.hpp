@@ -17,11 +17,11 @@ class StateBaseline {
   StateBaseline(const StateBaseline&) = delete;
   StateBaseline& operator=(const StateBaseline&) = delete;
 
-  /// Returns true until the reading has ended.
+  /// Returns true until the reading has ended. The workload must wait for it.
   bool is_reading() const { return !initial_->is_over; }
-  /// Returns true while the workload must wait for it.
-  bool holds_clients() const { return is_reading() && !is_late_; }
   const StateReading& initial() const { return *initial_; }
+  /// Warns if the reading has taken more than a quarter of the time of the workload.
+  void add_warnings(std::vector<protocols::Warning>& warnings) const;
 
  private:
   void read_when_started();
@@ -31,7 +31,7 @@ class StateBaseline {
   sim::Node& node_;
   // Shared with the command's fiber.
   const std::shared_ptr<StateReading> initial_ = std::make_shared<StateReading>();
-  bool is_late_ = false;
+  sim::Duration duration_{};  // Of the reading, once it has ended.
 };
 
 }  // namespace ordeal::tools

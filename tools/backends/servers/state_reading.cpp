@@ -120,7 +120,7 @@ void read_replica_state(DeploymentControl& control, sim::Node& node, const Argum
     std::string& text = reading->piped_texts[process];
     if (text.size() <= kErrorMessageBytesMax) text += bytes.substr(0, kErrorMessageBytesMax + 1);
   };
-  reader.on_connect = [reading](sim::NodeId peer) { reading->peers.insert(peer); };
+  reader.on_connect = [reading](sim::NodeId peer, int) { reading->peers.insert(peer); };
   reader.on_file_read = [&control, &node, reading](const std::string& path, int) {
     if (control.supervision().nodes.at(node.id()).created_files.contains(path))
       reading->peers.insert(node.id());

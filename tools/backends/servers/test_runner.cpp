@@ -267,7 +267,7 @@ void TestRunner::start_driver() {
 
 void TestRunner::launch(Test& test) {
   test.has_started = true;
-  const auto execution = std::make_shared<Execution>(Execution{&test, world_.now()});
+  const std::shared_ptr<Execution> execution(new Execution{&test, world_.now()});
   running_.push_back(execution);
   test.node->spawn("test", [this, execution] { execute(*execution); });
 }
@@ -302,6 +302,7 @@ void TestRunner::execute(Execution& execution) {
   command.on_file_created = [&execution](const std::string& path, int) {
     if (is_report_name(path)) execution.reports.insert(path);
   };
+  command.on_child_exit = std::bind_front(&TestRunner::on_child_exit, this, std::ref(execution));
   follow_steps(execution, command);
   follow_progress(execution, command);
   follow_network(execution, command);

@@ -18,6 +18,7 @@
 
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
+#include "tools/backends/servers/lost_checks.hpp"
 #include "tools/backends/servers/passed_runners.hpp"
 #include "tools/backends/servers/phase.hpp"
 #include "tools/backends/servers/retried_steps.hpp"
@@ -25,7 +26,8 @@
 #include "tools/backends/servers/script_checks.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
-#include "tools/backends/servers/step_crashes.hpp"
+#include "tools/backends/servers/skip_probes.hpp"
+#include "tools/backends/servers/step_failures.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/servers/test_sources.hpp"
@@ -68,8 +70,11 @@ class TestRunner final : public DeploymentPhase {
     std::size_t output_size;  // The size of the command's output at the last network use.
     // The first connection to a copy of a server on the tests' own node.
     std::optional<sim::Time> copy_used_at = {};
-    bool has_used_both = false;  // They have connected to another node while that copy was running.
+    // The request_name() of the steps that have used that copy, and of those that have used another
+    // node while it was running.
+    std::set<std::string> copy_steps = {}, remote_steps = {};
   };
+  // Its members refer to each other, so it must not be moved.
   struct Execution {
     Test* test;
     sim::Time began;
@@ -77,9 +82,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
     std::optional<sim::Time> last_network_use = {};
     std::optional<Probes> probes = Probes{};
-    // For each use of the network by Python, the number of test events before it. SIZE_MAX stands
-    // for the other programs, whose runners may report their tests late.
-    std::set<std::size_t> events_before_use = {};
+    SkipProbes skip_probes = {};
     std::string output = {};
     // Until this time, the last output counts as the reason for an exit. It was on standard error.
     std::optional<sim::Time> error_output_until = {};
@@ -92,8 +95,10 @@ class TestRunner final : public DeploymentPhase {
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
     RetriedSteps retried_steps{file_reader(*test)};
-    std::optional<StepCrashes> crashes = {};  // Set by follow_scripts().
-    std::set<std::string> sources = {};       // See TestSources.
+    CommandPrograms programs{process_finder(*test), file_reader(*test)};
+    StepFailures failed_steps{programs};
+    LostChecks lost_checks{programs};
+    std::set<std::string> sources = {};  // See TestSources.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
@@ -124,8 +129,9 @@ class TestRunner final : public DeploymentPhase {
   void note_exit(const Execution& execution, const ExitCause& exit,
                  sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution, const TestOutput& output);
-  void add_crashes(const Execution& execution, sim::process::ExitStatus status,
-                   TestOutput& output) const;
+  void note_ignored_guarded_step(const Execution& execution, bool has_runner);
+  void add_failed_steps(const Execution& execution, sim::process::ExitStatus status,
+                        TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,
@@ -151,7 +157,9 @@ class TestRunner final : public DeploymentPhase {
   bool accepts(const Execution& execution, const RunnerEvent& event, int process) const;
   void note_missing_events(const Execution& execution);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
+  void on_child_exit(Execution& execution, const sim::process::ChildExit& child);
   static FileReader file_reader(const Test& test);
+  static std::function<sim::process::RunningProcess(int)> process_finder(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;

@@ -2,7 +2,6 @@
 // shown the effect of a fault.
 
 #include <algorithm>
-#include <span>
 
 #include "tools/backends/servers/test_runner.hpp"
 
@@ -25,7 +24,8 @@ bool TestRunner::listens_like_server(sim::Node& node) const {
 
 // A script often waits for its services, or prepares their data, before it calls a test runner.
 // That says nothing about the tests, which may be skipped or may use a mock. A script may
-// also go on to test a copy of the service that it has started itself.
+// also go on to test a copy of the service that it has started itself. A script that compares the
+// two takes each step with both.
 void TestRunner::note_contact(const Execution& execution, const TestOutput& output) {
   const Test& test = *execution.test;
   if (!execution.last_network_use || !has_faults_begun()) return;
@@ -34,18 +34,11 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
     return !read_output(execution, text, {}).cases.empty();
   };
   const bool has_no_server = control_.deployment().server_count() == 1;  // It counts the runner.
-  const bool has_tested_copy = probes && probes->copy_used_at && !probes->has_used_both &&
+  const bool has_tested_copy = probes && probes->copy_used_at &&
+                               !std::ranges::includes(probes->remote_steps, probes->copy_steps) &&
                                !contacts_.is_active(test.node->id(), *probes->copy_used_at);
   const std::vector<RunnerEvent>& events = execution.progress.test_events();
-  const auto is_skip_probe = [&](std::size_t next) {  // Other tests may share its fixture.
-    return next < events.size() && events[next].kind == RunnerEvent::Kind::skipped &&
-           std::ranges::all_of(std::span(events).subspan(next), [&](const RunnerEvent& each) {
-             return each.kind == RunnerEvent::Kind::skipped ||
-                    each.test.suite != events[next].test.suite || each.file != events[next].file;
-           });
-  };
-  const bool has_only_skipped = std::ranges::all_of(execution.events_before_use, is_skip_probe);
-  if (has_only_skipped && test.node == &runner() && !has_no_server &&
+  if (execution.skip_probes.have_only_probed() && test.node == &runner() && !has_no_server &&
       !contacts_.shares_volume(test.node->id())) {
     if (!has_test_contact_) probing_command_ = test.name;
     return;

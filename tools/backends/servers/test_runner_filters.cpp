@@ -2,7 +2,6 @@
 // retried with success, and adds those that it has not printed.
 
 #include <algorithm>
-#include <functional>
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
@@ -59,19 +58,16 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
   output.has_retried_step = count > 0 && are_known(*execution.test, output.failed);
 }
 
-// Without a message, only its program separates one crash of a step from another.
+// Without a message, only its program separates one failure of a step from another.
 // REQUIRES: the command has failed with `status`.
-void TestRunner::add_crashes(const Execution& execution, sim::process::ExitStatus status,
-                             TestOutput& output) const {
-  const auto has_site = [](const ExitCause& each) { return !each.site.empty(); };
-  if (!output.cases.empty() || !execution.progress.test_events().empty() ||
-      std::ranges::any_of(output.script_causes, has_site) ||
-      std::ranges::any_of(output.lines, is_failed_check))
-    return;
-  const StepCrashes::Crashes crashes = execution.crashes->fatal(status);
-  if (StepCrashes::is_passed_on(status, crashes))
-    std::erase_if(output.script_causes, std::not_fn(&ExitCause::is_step));
-  output.script_causes.append_range(causes_of(crashes));
+void TestRunner::add_failed_steps(const Execution& execution, sim::process::ExitStatus status,
+                                  TestOutput& output) const {
+  if (!output.cases.empty() || !execution.progress.test_events().empty()) return;
+  if (execution.failed_steps.is_passed_on(status)) {
+    std::erase_if(output.script_causes,
+                  [](const ExitCause& each) { return !each.is_step && each.site.empty(); });
+  }
+  add_steps(output.script_causes, execution.failed_steps.fatal(status));
 }
 
 }  // namespace ordeal::tools

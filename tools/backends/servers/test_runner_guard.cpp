@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "tools/backends/servers/observed_tests.hpp"
+#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
@@ -200,9 +201,9 @@ void TestRunner::check_guarded_steps(const std::set<std::string>& steps) {
 // script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
 // The same holds for any check whose status a script has lost, unless a runner has reported it.
 void TestRunner::note_ignored_step(const Execution& execution, const TestOutput& output) {
-  const FailurePattern& guarded = control_.failures().guarded;
   const std::string& name = execution.test->name;
-  const std::set<std::string> lost = execution.retried_steps.lost_checks();
+  std::set<std::string> lost = execution.retried_steps.lost_checks();
+  lost.merge(execution.lost_checks.causes());
   const std::vector<ExitCause> printed =
       printed_failures(lost.empty() ? std::string_view() : execution.output);
   for (const std::string& check : lost) {
@@ -214,22 +215,49 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
                             check + "); it must fail with that step, or discard the step's output",
                         kUnconfirmedFailureCode);
   }
-  for (const std::string& crash : execution.crashes->lost()) {
-    if (follows_server_failure(execution) || control_.failures().is_known(name, {})) break;
-    suspicions_.emplace(name + " succeeded despite the " + crash +
+  const bool is_excused =
+      follows_server_failure(execution) || control_.failures().is_known(name, {});
+  if (!is_excused && has_failed_thread(execution.output)) {
+    suspicions_.emplace(name +
+                            " succeeded despite a failed assertion in a thread; it must pass the "
+                            "exceptions of its threads on",
+                        kUnconfirmedFailureCode);
+  }
+  const bool has_runner = !output.cases.empty() || !execution.progress.test_events().empty();
+  for (const auto& [cause, step] : execution.failed_steps.lost()) {
+    if (is_excused || (has_runner && step.status.signal == 0)) continue;
+    suspicions_.emplace(name + " succeeded despite the " + cause +
                             "; it must fail with that step, or test its status",
                         kUnconfirmedFailureCode);
   }
+  note_ignored_guarded_step(execution, has_runner);
+}
+
+// Handles a command that has succeeded although the failure that a regression guards may be
+// present.
+void TestRunner::note_ignored_guarded_step(const Execution& execution, bool has_runner) {
+  const FailurePattern& guarded = control_.failures().guarded;
+  const std::string& name = execution.test->name;
   const std::string cause = guarded.literal_key().cause;
   if (cause.empty() || !guarded.matches(property_failure(name, {"", cause})) ||
       control_.failures().is_known(name, {"", cause}))
     return;
   if ((execution.steps && execution.steps->has_target_failed(cause)) ||
-      execution.crashes->contains(cause) ||
+      execution.failed_steps.contains(cause) ||
       std::ranges::contains(printed_failures(execution.output, execution.make_folders, true), cause,
                             &ExitCause::cause))
     suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
                         kUnconfirmedFailureCode);
+  if (has_runner || is_check_cause(cause)) return;
+  // Such a key does not show which step has failed.
+  for (const std::string& step : execution.failed_steps.failed_tests())
+    suspicions_.emplace(name + " succeeded although " + step + " failed", kUnrunTestCode);
+  if (cause.ends_with(')') &&
+      std::ranges::any_of(split_at(execution.output, '\n'), [&](auto& line) {
+        return cause.ends_with('(' + exit_message_pattern(line) + ')');
+      }))
+    suspicions_.emplace(name + " succeeded, but still prints the message of the guarded failure",
+                        kUnrunTestCode);
 }
 
 // Handles a runner that is the command itself, and whose known tests explain its `status`. The

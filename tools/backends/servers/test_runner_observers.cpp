@@ -46,14 +46,13 @@ sim::process::RunningProcess running_process(sim::process::Host& host, int proce
   return host.find_process(process).value_or(sim::process::RunningProcess{});
 }
 
-bool is_named_like_test(const sim::process::RunningProcess& step) {
-  static const LogPattern test(
-      "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
-      probe("^wait[^ ]*|(health|ready|readiness)[-_]?check|check[-_]?(health|ready)");
-  return test.match(probe.replace_all(step_name({step.name, step.arguments}), "")).has_value();
-}
-
 }  // namespace
+
+std::function<sim::process::RunningProcess(int)> TestRunner::process_finder(const Test& test) {
+  return [host = sim::process::Host::of(*test.node)](int process) {
+    return running_process(*host, process);
+  };
+}
 
 // Records the failed tests of a process that has used only healthy servers. A process without any
 // contact may merely print the results of an earlier step.
@@ -105,8 +104,7 @@ bool TestRunner::accepts(const Execution& execution, const RunnerEvent& event, i
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   if (host != nullptr) {
-    execution.progress = {std::bind_front(&running_process, std::ref(*host)),
-                          file_reader(*execution.test)};
+    execution.progress = {process_finder(*execution.test), file_reader(*execution.test)};
     const bool keeps_going = control_.failures().has_entry_for(execution.test->name);
     command.edit_program = [host, keeps_going, &execution](const auto& program, int process) {
       auto edits = keeps_going && !execution.progress.is_within_test(process)
@@ -132,6 +130,7 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
         !execution.progress.on_event(*event, process))
       return false;
     if (!event->is_query()) execution.passed_runners.on_event(*event, process);
+    execution.skip_probes.on_event(*event, process);
     return true;
   };
   prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
@@ -159,28 +158,27 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
   std::optional<Probes>& probes = execution.probes;
   command.on_network_use = [this, host, &execution, &probes](int process) {
     execution.last_network_use = world_.now();
-    if (!execution.events_before_use.contains(SIZE_MAX)) {
-      const bool is_python = running_process(*host, process).name.starts_with("python");
-      execution.events_before_use.insert(is_python ? execution.progress.test_events().size()
-                                                   : SIZE_MAX);
-    }
+    execution.skip_probes.on_network_use(
+        process, running_process(*host, process).name.starts_with("python"));
+    execution.lost_checks.on_network_use(process);
     if (!probes) return;
     probes->output_size = execution.output.size();
     if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)
       return probes.reset();
     while (process != 0 && probes->processes.insert(process).second) {
       const sim::process::RunningProcess step = running_process(*host, process);
-      if (step.parent != 0 && is_named_like_test(step)) return probes.reset();
+      if (step.parent != 0 && is_named_like_test({step.name, step.arguments}))
+        return probes.reset();
       process = step.parent;
     }
   };
-  command.on_connect = [this, &execution, &probes](sim::NodeId peer) {
+  command.on_connect = [this, host, &execution, &probes](sim::NodeId peer, int process) {
     if (!probes || !listens_like_server(*execution.test->node)) return;
-    if (peer != execution.test->node->id()) {
-      probes->has_used_both = true;
-    } else if (!probes->copy_used_at) {
-      probes->copy_used_at = world_.now();
-    }
+    const sim::process::RunningProcess step = running_process(*host, process);
+    const bool is_copy = peer == execution.test->node->id();
+    (is_copy ? probes->copy_steps : probes->remote_steps)
+        .insert(request_name({step.name, step.arguments}));
+    if (is_copy && !probes->copy_used_at) probes->copy_used_at = world_.now();
   };
   const auto add_output = [&probes](std::string_view bytes, int process) {
     if (probes && probes->processes.contains(process)) append_output(probes->output, bytes);
@@ -197,10 +195,46 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   sim::process::Host* host = sim::process::Host::of(*test.node);
   observe(command, host, execution.passed_runners);
   observe(command, host, execution.retried_steps);
-  const auto parent_of = [host](int process) { return running_process(*host, process).parent; };
-  observe(command, host, execution.crashes.emplace(parent_of, file_reader(test)));
-  if (!is_guarded(test) || !is_check_cause(control_.failures().guarded.cause)) return;
-  observe(command, host, execution.checks.emplace(parent_of, file_reader(test)));
+  if (is_guarded(test) && is_check_cause(control_.failures().guarded.cause))
+    execution.checks.emplace(execution.programs);
+  prepend(command.on_program_start, [&execution](const auto& program, int process, int parent) {
+    execution.programs.on_program_start(program, process, parent);
+    execution.failed_steps.on_program_start(program, process);
+    execution.lost_checks.on_program_start(program, process);
+    if (execution.checks) execution.checks->on_program_start(program, process);
+  });
+  prepend(command.on_file_read,
+          std::bind_front(&CommandPrograms::on_file_read, &execution.programs));
+  const auto add_output = [&execution](bool is_visible, std::string_view bytes, int process) {
+    execution.failed_steps.on_output(bytes, process, is_visible);
+    execution.lost_checks.on_output(bytes, process);
+    if (execution.checks) execution.checks->on_output(bytes, process, is_visible);
+  };
+  prepend(command.on_redirected_output, std::bind_front(add_output, false));
+  prepend(command.on_output, [add_output, host](int, std::string_view bytes) {
+    add_output(true, bytes, host != nullptr ? host->last_writer() : 0);
+  });
+}
+
+// REQUIRES: RunnerProgress has seen this exit.
+void TestRunner::on_child_exit(Execution& execution, const sim::process::ChildExit& child) {
+  const FailedSteps steps = execution.failed_steps.on_child_exit(child);
+  execution.lost_checks.on_child_exit(child);
+  if (execution.checks) execution.checks->on_child_exit(child);
+  execution.programs.on_child_exit(child);
+  if (!execution.steps) return;
+  sim::Node& node = *execution.test->node;
+  sim::process::Host& host = *sim::process::Host::of(node);
+  note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
+  std::optional<Recipe> recipe = recipe_of(child, host);
+  if (recipe) recipe->steps = steps;
+  const std::optional<int> code =
+      execution.steps->on_exit(child, recipe, execution.progress.failed_step());
+  if (!code) return;
+  host.mask_exit_code(child.id, *code);
+  control_.announce(node, child.program.name +
+                              " reports only known failures, so its parent sees exit code " +
+                              std::to_string(*code));
 }
 
 // Sets `execution.sources`. Unless the command is guarded, only Go needs them.
@@ -240,19 +274,6 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     execution.failed_before_exec = read_output(execution, execution.output, {}).failed;
   };
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
-  prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
-    note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
-    std::optional<Recipe> recipe = recipe_of(child, host);
-    // The observers of follow_scripts() have seen this exit already.
-    if (recipe) recipe->crashes = causes_of(execution.crashes->of_last_child());
-    const std::optional<int> code = steps.on_exit(child, recipe, execution.progress.failed_step());
-    if (!code) return;
-    host.mask_exit_code(child.id, *code);
-    control_.announce(*test.node,
-                      child.program.name +
-                          " reports only known failures, so its parent sees exit code " +
-                          std::to_string(*code));
-  });
 }
 
 // REQUIRES: `command` has all its other callbacks.

@@ -166,7 +166,7 @@ void TestRunner::add_script_causes(const Execution& execution, std::optional<Exi
       status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
                                execution.make_folders)
              : printed_failures(text, execution.make_folders);
-  if (status) add_crashes(execution, *status, output);
+  if (status) add_failed_steps(execution, *status, output);
 }
 
 // Withholds the evidence of a command whose known failures may hide others. `has_failed_step` is
@@ -257,7 +257,12 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  TestOutput output = read_output(execution, execution.output, execution.reports);
+  TestOutput output =
+      read_output(execution,
+                  status && status->is_success()
+                      ? execution.lost_checks.without_recovered_tests(execution.output)
+                      : execution.output,
+                  execution.reports);
   if (execution.passed_runners.has_unended_run()) {
     drop_quoted_progress(execution, output);
   } else if (status && status->is_success()) {

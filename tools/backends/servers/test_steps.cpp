@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/backends/servers/fail_fast.hpp"
+#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/result_search.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -222,11 +223,11 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
 std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::string& output) {
   constexpr ExitStatus kStatusOfMake{2};
   std::vector<ExitCause> causes = {recipe.target};
-  if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty()) {
+  if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
     causes.push_back(std::move(exit));
-  } else if (failed_checks_.empty() && masked_tests_.empty()) {
-    causes.append_range(recipe.crashes);
-  }
+  if (printed_failures(output).empty())
+    add_causes(causes, printed_errors(kStatusOfMake, without_masked_lines(output)));
+  add_steps(causes, recipe.steps);
   const auto is_masked = [this](const std::string& check) {  // It may be only a part of a line.
     const auto has_check = [&](const std::string& line) { return line.ends_with(check); };
     return std::ranges::any_of(masked_lines_, has_check) || result_lines_.contains(check);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tools/backends/servers/fail_fast.hpp"
+#include "tools/backends/servers/failure_flags.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -99,6 +100,10 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
   has_known_check_ |= !known_lines.empty();
   forced_checks_.add(source.force_checks(known_lines));
   forced_checks_.is_exact &= status.has_value();
+  const FailureFlags flags =
+      find_failure_flags(script_texts(script.program, script.paths_read, read_file_), known_lines);
+  forced_checks_.add(flags.forced);
+  if (!silent_check_) silent_check_ = flags.silent_check;
   has_unmarked_message_ |= source.has_unmarked_failure(script.output);
   for (const auto& [name, step] : script.silent_failures) {
     const bool is_last = status && step.earlier_checks == failed_check_count_;

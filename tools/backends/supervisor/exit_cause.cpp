@@ -183,6 +183,17 @@ std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& s
   return own_frame(own) ? own : native;
 }
 
+// The messages with which the C library aborts vary for one bug, such as a corrupt heap.
+bool has_called_abort(const std::vector<sim::process::Frame>& stack) {
+  const auto call = std::ranges::find_if(stack, [](const sim::process::Frame& each) {
+    return each.function == "abort" || each.function == "__GI_abort";
+  });
+  return call != stack.end() && call + 1 != stack.end() && !call[1].site.starts_with("lib") &&
+         !frame_patterns().foreign_binary.match(call[1].site) &&
+         !call[1].site.starts_with("node+") &&
+         !frame_patterns().c_library_function.match(call[1].function);
+}
+
 // Without symbols, no name shows that a function is a helper such as `die`, or belongs to a static
 // C library. If such a program ends itself, the location therefore includes the callers. It needs
 // fewer of them if a message distinguishes the errors.
@@ -316,7 +327,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     detail += ' ' + words;
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (detail.empty() && status.signal == SIGABRT) detail = rethrown_exception(output, stack);
-  if (traceback.frames.empty() && status.code != 0 && has_message) {
+  if (traceback.frames.empty() && has_message &&
+      (status.code != 0 || (detail.empty() && has_called_abort(stack)))) {
     detail = exit_message_pattern(output, mask);
   } else if (traceback.is_of_thread && traceback.has_later_output && has_message) {
     if (const std::string words = exit_message_pattern(output, mask); !words.empty())

@@ -62,7 +62,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD041", "a run did not reach or satisfy an assertion that a sweep requires"},
     {"EVD042", "a test's failure under faults was excused, or the test showed less than it seems"},
     {"EVD043",
-     "a group of servers, a set-up record, test templates or evidence.clients had no effect"},
+     "a part of the scenario, such as a group of servers or test templates, had no effect"},
     {"EVD044", "a sweep could not use a snapshot, and repeated the start-up"},
     {"EVD045", "a run from a snapshot differed from the same run without it"},
     {"EVD047", "a comparison of twins or replicas ended early, or compared too little"},

@@ -181,6 +181,7 @@ class PytestPlugin(object):
             self.send("error", report.nodeid)
 
     def pytest_collection_finish(self, session):
+        send("imported")
         self.unrun = dict((item.nodeid, item) for item in session.items)
 
     def pytest_runtest_logreport(self, report):
@@ -196,6 +197,8 @@ class PytestPlugin(object):
         else:
             return
         self.unrun.pop(report.nodeid, None)
+        if report.skipped and report.when == "setup" and {"skip", "skipif"} & set(report.keywords):
+            send("disabled")
         self.send(kind, report.nodeid, report.location)
 
     def pytest_runtestloop(self, session):
@@ -317,6 +320,9 @@ class ResultObserver(object):
 
     def send(self, kind, test):
         if kind != "failed":
+            method = getattr(test, getattr(test, "_testMethodName", ""), None)
+            if kind == "skipped" and any(getattr(each, "__unittest_skip__", False) for each in (test, method)):
+                send("disabled")
             return send("skipped" if is_never_awaited(test) else kind, *describe_unittest(test))
         send("error" if test is self.last_failed else kind, *describe_unittest(test))
         if self.last_failed is None and getattr(self.result, "failfast", False):
@@ -328,6 +334,7 @@ class ResultObserver(object):
     def run(self, run_suite):
         for name in self.methods:
             vars(self.result)[name] = self.observe(name, getattr(self.result, name))
+        send("imported")
         if send("keep_going"):
             self.result.failfast = False
         try:

@@ -1,0 +1,50 @@
+#pragma once
+// Records the running programs of a test command, and the files that they have read.
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "sim/process/host.hpp"
+#include "tools/backends/servers/script_source.hpp"
+
+namespace ordeal::tools {
+
+class CommandPrograms {
+ public:
+  struct Process {
+    sim::process::ExecutedProgram first_program;  ///< It differs from `program` after an `exec`.
+    sim::process::ExecutedProgram program;
+    int parent = 0;                         ///< The owner_of() its parent.
+    std::set<std::string> paths_read = {};  ///< By `program`.
+  };
+
+  /// `find_process` describes a running process of the node, or returns a default value.
+  CommandPrograms(std::function<sim::process::RunningProcess(int)> find_process,
+                  FileReader read_file)
+      : find_process_(std::move(find_process)), read_file_(std::move(read_file)) {}
+
+  /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
+  void on_file_read(const std::string& path, int process);
+  void on_child_exit(const sim::process::ChildExit& child) { running_.erase(child.id); }
+
+  /// Returns null unless `process` is running and has begun a program.
+  const Process* find(int process) const;
+  /// Returns `process` if it has begun a program, or else the nearest ancestor that has: a subshell
+  /// belongs to its script. Returns 0 if there is none.
+  int owner_of(int process) const;
+  ScriptSource source_of(const Process& process) const;
+  /// Returns true if `text` is in an argument of `process`, in its executable or in its script.
+  /// Installed files do not count. REQUIRES: find() accepts `process`.
+  bool has_own_text(int process, const std::string& text) const;
+
+ private:
+  std::function<sim::process::RunningProcess(int)> find_process_;
+  FileReader read_file_;
+  std::map<int, Process> running_;
+};
+
+}  // namespace ordeal::tools

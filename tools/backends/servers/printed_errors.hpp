@@ -1,0 +1,25 @@
+#pragma once
+// Separates the failed checks of a test program that prints neither results nor `FAIL:` lines, but
+// an error message or a traceback for each. Its exit alone would have only the key of the last one.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/backends/supervisor/exit_cause.hpp"
+
+namespace ordeal::tools {
+
+/// Returns, for each error in `output`, the cause that an exit with `status` would have directly
+/// after it. Returns nothing unless there are different errors of one form. Errors of the network
+/// do not count, because programs log and tolerate them.
+std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output);
+
+/// Returns true if a thread of Python has ended with a failed assertion, which does not fail its
+/// process.
+bool has_failed_thread(std::string_view output);
+
+/// Appends those of `others` that `causes` lacks.
+void add_causes(std::vector<ExitCause>& causes, const std::vector<ExitCause>& others);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,25 @@
+#include "tools/backends/servers/skip_probes.hpp"
+
+#include <utility>
+
+namespace ordeal::tools {
+
+void SkipProbes::on_network_use(int process, bool is_python) {
+  has_tested_ |= !is_python;
+  has_only_disabled_tests_ = false;
+  users_.insert(process);
+}
+
+// A fixture that runs before a disabled test may serve the later ones.
+void SkipProbes::on_event(const RunnerEvent& event, int process) {
+  using enum RunnerEvent::Kind;
+  if (event.kind == imported) has_used_at_import_ |= users_.erase(process) > 0;
+  is_disabled_ |= event.kind == disabled;
+  if (!event.is_about_test()) return;
+  has_skipped_ |= event.kind == skipped;
+  has_tested_ |= event.kind != skipped && !users_.empty();
+  has_only_disabled_tests_ = std::exchange(is_disabled_, false);
+  if (!has_only_disabled_tests_) users_.clear();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,174 @@
+#include "tools/backends/servers/step_failures.hpp"
+
+#include <algorithm>
+#include <csignal>
+
+#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/script_source_patterns.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using sim::process::ExitStatus;
+
+bool is_standard_utility(const sim::process::ExecutedProgram& program) {
+  return is_shell_utility(program.name) &&
+         (program.arguments.empty() || !program.arguments.front().starts_with("./"));
+}
+
+FailedStep failed_step(ExitStatus status, const std::string& output) {
+  const bool may_have_site = status.signal == 0 || status.signal == SIGABRT;
+  return {status, may_have_site ? exit_cause(ExitStatus{1}, output).site : ""};
+}
+
+// A folder such as "tests" may give the name.
+bool is_test_step(const sim::process::ExecutedProgram& program) {
+  static const LogPattern folder("(^|/)(tests?|checks|specs?|e2e|smoke)/[^/ ]+$"),
+      helper("(set|clean|tear).?(up|down)|wait|start|stop|client|helper|lib|common|util");
+  const std::string name = first_word(step_name(program));
+  const auto is_in_folder = [&](const std::string& each) {
+    return each.ends_with(name) && folder.match(each);
+  };
+  return !helper.match(name) &&
+         (is_named_like_test(program) || std::ranges::any_of(program.arguments, is_in_folder));
+}
+
+}  // namespace
+
+bool StepFailures::Process::passes_on(ExitStatus status) const {
+  constexpr int kSignalOffset = 128;
+  return (exits_at_crash && ends_with_crash && !crashes.empty()) ||
+         std::ranges::any_of(crashes, [&](const auto& each) {
+           return status.code == kSignalOffset + each.second.status.signal;
+         });
+}
+
+FailedSteps StepFailures::Process::fatal(ExitStatus status) const {
+  if (status.is_success()) return {};
+  FailedSteps steps =
+      ends_with_crash || has_recorded_crash || passes_on(status) ? crashes : FailedSteps();
+  if (steps.size() + recorded_exits.size() > 1) steps.insert_range(recorded_exits);
+  return steps;
+}
+
+FailedSteps StepFailures::fatal(ExitStatus status) const {
+  FailedSteps crashes;
+  for (const auto& [id, process] : running_) crashes.merge(process.fatal(status));
+  return crashes;
+}
+
+bool StepFailures::is_passed_on(ExitStatus status) const {
+  return std::ranges::any_of(running_, [&](auto& each) { return each.second.passes_on(status); });
+}
+
+FailedSteps StepFailures::lost() const {
+  FailedSteps steps = lost_;
+  for (const auto& [id, process] : running_) steps.insert_range(process.lost);
+  return steps;
+}
+
+void StepFailures::on_program_start(const sim::process::ExecutedProgram& program, int process) {
+  if (!is_standard_utility(program) || runs_scripts(program.name))
+    running_[programs_.find(process)->parent].latest.clear();
+}
+
+void StepFailures::on_output(std::string_view bytes, int process, bool is_visible) {
+  constexpr std::size_t kOutputBytesMax = 16 << 10;
+  Process& writer = running_[programs_.owner_of(process)];
+  if (writer.output.size() > 2 * kOutputBytesMax)
+    writer.output.erase(0, writer.output.size() - kOutputBytesMax);
+  writer.output += bytes;
+  writer.has_redirected_output |= !is_visible;
+  if (!bytes.contains("FAIL") || std::ranges::none_of(split_at(bytes, '\n'), is_failed_check))
+    return;
+  writer.has_failed_check = true;
+  for (const auto& [cause, step] : std::exchange(writer.latest, {})) {
+    writer.crashes.erase(cause);
+    writer.recorded_exits.erase(cause);
+  }
+}
+
+FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
+  const CommandPrograms::Process* program = programs_.find(child.id);
+  if (program == nullptr) return {};
+  const Process step = std::move(running_[child.id]);
+  running_.erase(child.id);
+  if (child.status.is_success()) lost_.insert_range(step.lost);
+  const int script = programs_.owner_of(child.parent);
+  if (script == 0) return {};
+  FailedSteps crashes = step.fatal(child.status);
+  if (child.status.is_crash() && !child.was_terminated) {
+    if (const auto cause = note_crash(child, step, script))
+      crashes.emplace(*cause, failed_step(child.status, step.output));
+  } else if (child.status.signal == 0 && crashes.empty()) {
+    note_exit(child, step, script);
+  }
+  if (child.program.ignores_interrupt) return crashes;
+  Process& parent = running_[script];
+  parent.ends_with_crash =
+      !crashes.empty() ||
+      (parent.ends_with_crash && is_standard_utility(child.program) && child.status.is_success());
+  if (crashes.empty()) return crashes;
+  const ScriptSource source = programs_.source_of(*programs_.find(script));
+  // A script that records the failure without a message prints its next line for another check.
+  if (!source.fails_silently_with(program->first_program)) parent.latest = crashes;
+  parent.crashes.insert_range(crashes);
+  parent.exits_at_crash = (child.status.is_crash() || step.passes_on(child.status)) &&
+                          source.exits_after(program->first_program);
+  // If `make` ignores a crash and its other failures are known, it succeeds.
+  parent.has_recorded_crash |=
+      is_make(child.program.name) || is_make(programs_.find(script)->program.name);
+  return crashes;
+}
+
+// Returns the cause of the crash if that is a failure of its own. Any parent other than a shell or
+// `make` interprets the crash itself.
+std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExit& child,
+                                                    const Process& step, int script) {
+  const sim::process::ExecutedProgram& called = programs_.find(child.id)->first_program;
+  const CommandPrograms::Process& caller = *programs_.find(script);
+  const ScriptSource source = programs_.source_of(caller);
+  if (source.expects_failure_of(called)) return std::nullopt;
+  const std::string cause = sim::process::signal_name(child.status.signal) + " of " +
+                            first_word(step_name(child.program));
+  all_.insert(cause);
+  if (child.program.ignores_interrupt) return std::nullopt;
+  if (source.overlooks_failure_of(called))
+    running_[script].lost.emplace(cause, FailedStep{child.status, ""});
+  running_[script].has_recorded_crash |= source.records_failure_of(called);
+  const bool is_step = !is_standard_utility(child.program) &&
+                       (is_make(caller.program.name) || is_shell_utility(caller.program.name));
+  // A program that goes on after a `FAIL:` line, and then crashes, has a second bug.
+  const bool is_named = child.status.signal == SIGABRT && is_failed_check(last_line(step.output));
+  return is_step && !is_named ? std::optional(cause) : std::nullopt;
+}
+
+// A script may examine the output of a step instead of its status.
+void StepFailures::note_exit(const sim::process::ChildExit& child, const Process& step,
+                             int script) {
+  const sim::process::ExecutedProgram& called = programs_.find(child.id)->first_program;
+  const CommandPrograms::Process& caller = *programs_.find(script);
+  Process& parent = running_[script];
+  parent.has_failed_check |= step.has_failed_check && !child.status.is_success();
+  if ((child.status.is_success() && failed_tests_.empty()) ||
+      !is_shell_utility(caller.program.name) ||
+      (is_standard_utility(called) && !runs_scripts(called.name)) || called.ignores_interrupt)
+    return;
+  const std::string name = request_name(called);
+  failed_tests_.erase(name);
+  if (child.status.is_success()) return;
+  const ScriptSource source = programs_.source_of(caller);
+  const bool is_test = is_test_step(called) && !source.expects_failure_of(called);
+  if (is_test) failed_tests_.insert(name);
+  if (step.has_failed_check) return;
+  const std::string cause = exit_cause(child.status, "").cause + " of " + name;
+  if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
+    parent.lost.emplace(cause, FailedStep{child.status, ""});
+  if (!source.records_failure_of(called)) return;
+  parent.recorded_exits.emplace(cause, failed_step(child.status, step.output));
+  if (!source.fails_silently_with(called)) parent.latest = {{cause, {}}};
+}
+
+}  // namespace ordeal::tools

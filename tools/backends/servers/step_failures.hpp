@@ -1,0 +1,71 @@
+#pragma once
+// Records the steps of a script or of `make` that crash, or fail without a message. The command's
+// own status does not show which programs have failed, or may not show their failures at all.
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "tools/backends/servers/command_programs.hpp"
+#include "tools/backends/servers/script_failures.hpp"
+
+namespace ordeal::tools {
+
+/// Observes the processes of one test command. A step is left out if a `FAIL:` line names its
+/// failure. An exit code counts only if the script has recorded several failures, as in
+/// `for t in *; do $t || rc=1; done`.
+class StepFailures {
+ public:
+  /// `programs` must outlive this object, and know each process during its callbacks.
+  explicit StepFailures(const CommandPrograms& programs) : programs_(programs) {}
+
+  /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_program_start(const sim::process::ExecutedProgram& program, int process);
+  void on_output(std::string_view bytes, int process, bool is_visible);
+  /// Returns the steps because of which `child` has failed.
+  FailedSteps on_child_exit(const sim::process::ChildExit& child);
+
+  /// Returns true if a step has crashed with this cause, and its script has not expected that.
+  bool contains(const std::string& cause) const { return all_.contains(cause); }
+  /// Returns the crashes, and the failures of steps that are named like tests, whose script never
+  /// tests their status. REQUIRES: the command has succeeded.
+  FailedSteps lost() const;
+  /// Returns the steps that are named like tests, and have failed in their last run although their
+  /// script has not expected that.
+  const std::set<std::string>& failed_tests() const { return failed_tests_; }
+  /// Returns the steps because of which the command has ended with `status`.
+  FailedSteps fatal(sim::process::ExitStatus status) const;
+  /// Returns true if the command's `status` only passes one of those on.
+  bool is_passed_on(sim::process::ExitStatus status) const;
+
+ private:
+  struct Process {
+    // A script that fails for another reason may have tolerated its crashes.
+    FailedSteps fatal(sim::process::ExitStatus status) const;
+    bool passes_on(sim::process::ExitStatus status) const;
+
+    std::string output;  // Only its end.
+    FailedSteps crashes;
+    FailedSteps latest;  // Those of its last step, until a `FAIL:` line names them.
+    FailedSteps recorded_exits;
+    FailedSteps lost;  // They count only if it succeeds.
+    bool has_redirected_output = false;
+    bool has_failed_check = false;
+    bool has_recorded_crash = false;
+    bool ends_with_crash = false;  // Only successful utilities have run since the last one.
+    bool exits_at_crash = false;   // Its source then ends it, as in `step || exit 1`.
+  };
+
+  std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,
+                                        int script);
+  void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
+
+  const CommandPrograms& programs_;
+  std::map<int, Process> running_;  // By CommandPrograms::owner_of().
+  std::set<std::string> all_, failed_tests_;
+  FailedSteps lost_;
+};
+
+}  // namespace ordeal::tools
