@@ -87,7 +87,7 @@ bool is_auxiliary(const NodeGroup& group) {
 }
 
 bool is_named_like_application(const NodeGroup& group) {
-  static const LogPattern name("(^|[^a-z])(api|app|application|backend|server|service)([^a-z]|$)");
+  static const LogPattern name("^(api|app|application|backend|server|service)$");
   return name.match(lower_case(group.name)).has_value();
 }
 

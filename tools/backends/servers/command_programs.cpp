@@ -1,11 +1,33 @@
 #include "tools/backends/servers/command_programs.hpp"
 
-#include <algorithm>
 #include <filesystem>
 
-#include "tools/backends/servers/failure_flags.hpp"
-
 namespace ordeal::tools {
+namespace {
+
+bool is_installed_file(const std::string& path) {
+  static const LogPattern installed(
+      "^/(usr/(local/)?)?(s?bin|lib|share|etc|proc|sys|dev)|^/opt/|/(node_modules|gems|vendor)/");
+  return installed.match(path).has_value();
+}
+
+}  // namespace
+
+std::vector<ScriptEdit> script_texts(const sim::process::ExecutedProgram& interpreter,
+                                     const std::set<std::string>& paths_read,
+                                     const FileReader& read_file) {
+  static const LogPattern language("^(node|perl|ruby|php|[gm]?awk)[0-9.]*$"),
+      script("\\.([cm]?[jt]s|p[lm]|t|rb|php|awk)$");
+  if (!language.match(interpreter.name)) return {};
+  std::vector<ScriptEdit> texts;
+  for (const std::string& each : interpreter.arguments) texts.push_back({"", each, each});
+  for (const std::string& path : paths_read) {
+    const std::string text = is_installed_file(path) ? "" : read_file(path).value_or("");
+    if (!text.empty() && (script.match(path) || text.starts_with("#!")))
+      texts.push_back({path, text, text});
+  }
+  return texts;
+}
 
 void CommandPrograms::on_program_start(const sim::process::ExecutedProgram& program, int process,
                                        int parent) {
@@ -31,17 +53,17 @@ ScriptSource CommandPrograms::source_of(const Process& process) const {
   return {process.program, process.paths_read, read_file_};
 }
 
-bool CommandPrograms::has_own_text(int process, const std::string& text) const {
+std::vector<std::string> CommandPrograms::own_texts(int process) const {
   const Process& own = running_.at(process);
-  if (!own.program.arguments.empty() && own.program.arguments.front().contains('/')) {
-    const std::string executable =
-        (std::filesystem::path(find_process_(process).folder) / own.program.arguments.front())
-            .lexically_normal();
-    if (!is_installed_file(executable) && read_file_(executable).value_or("").contains(text))
-      return true;
-  }
-  return std::ranges::any_of(script_texts(own.program, own.paths_read, read_file_),
-                             [&](const ScriptEdit& each) { return each.original.contains(text); });
+  std::vector<std::string> texts;
+  for (ScriptEdit& each : script_texts(own.program, own.paths_read, read_file_))
+    texts.push_back(std::move(each.original));
+  if (own.program.arguments.empty() || !own.program.arguments.front().contains('/')) return texts;
+  const std::string executable =
+      (std::filesystem::path(find_process_(process).folder) / own.program.arguments.front())
+          .lexically_normal();
+  if (!is_installed_file(executable)) texts.push_back(read_file_(executable).value_or(""));
+  return texts;
 }
 
 }  // namespace ordeal::tools

@@ -6,11 +6,18 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/process/host.hpp"
 #include "tools/backends/servers/script_source.hpp"
 
 namespace ordeal::tools {
+
+/// Returns the arguments of `interpreter` and the scripts among `paths_read`, as edits that change
+/// nothing. Returns nothing unless it interprets JavaScript, Perl, Ruby, PHP or awk.
+std::vector<ScriptEdit> script_texts(const sim::process::ExecutedProgram& interpreter,
+                                     const std::set<std::string>& paths_read,
+                                     const FileReader& read_file);
 
 class CommandPrograms {
  public:
@@ -37,9 +44,9 @@ class CommandPrograms {
   /// belongs to its script. Returns 0 if there is none.
   int owner_of(int process) const;
   ScriptSource source_of(const Process& process) const;
-  /// Returns true if `text` is in an argument of `process`, in its executable or in its script.
-  /// Installed files do not count. REQUIRES: find() accepts `process`.
-  bool has_own_text(int process, const std::string& text) const;
+  /// Returns the executable of `process` unless it is installed, and its script_texts().
+  /// REQUIRES: find() accepts `process`.
+  std::vector<std::string> own_texts(int process) const;
 
  private:
   std::function<sim::process::RunningProcess(int)> find_process_;

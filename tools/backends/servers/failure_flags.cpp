@@ -1,6 +1,7 @@
 #include "tools/backends/servers/failure_flags.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 
 #include "tools/backends/servers/script_expressions.hpp"
@@ -17,6 +18,9 @@ struct FlagPatterns {
   LogPattern update{
       "(^|[ )])((\\+\\+(\\$?[A-Za-z_][A-Za-z0-9_.]*))|([$@]?[A-Za-z_][A-Za-z0-9_.]*) *"
       "(\\+\\+|[+|]?= *([0-9]+|true|false)))( +(if|unless|and|or) |,| *$)"};
+  LogPattern declaration{"^(const|let|var|my|local) "},
+      addition{"^[^ (]+\\.push\\(|^push[ (]|^[^ ]+ << "};
+  LogPattern comparison{"^([$@]?[A-Za-z_][A-Za-z0-9_.]*) *[+|&]*= .*(==|!=| [<>]=? | eq | ne )"};
   LogPattern ending{"(^|[^A-Za-z_])exit(Code|!)?([^A-Za-z_]|$)"},
       failed_ending{"(^|[^A-Za-z_])exit(Code *=|!)? *\\(? *[1-9]"};
   LogPattern message{"print|puts|say |warn|echo |console\\.|std(out|err)|STD(OUT|ERR)|log"};
@@ -141,19 +145,14 @@ struct Update {
 
 std::optional<Update> update_of(const Statement& statement) {
   const std::vector<std::string> parts = flag_patterns().update.groups(statement.text);
-  if (parts.empty()) return std::nullopt;
+  if (parts.empty() || flag_patterns().declaration.match(statement.text)) return std::nullopt;
   const std::size_t offset = statement.text.rfind(parts[0]) + parts[1].size();
   return Update{parts[4] + parts[5], statement.begin + offset, parts[2].size()};
 }
 
 bool prints_any_of(const Branch& branch, const std::set<std::string>& lines) {
   return std::ranges::any_of(branch.statements, [&](const Statement& each) {
-    const std::size_t mark = each.text.find("FAIL");
-    const std::size_t quote = each.text.find_last_of("\"'`", mark);
-    if (mark == each.text.npos || quote == each.text.npos) return false;
-    const std::size_t end = each.text.find(each.text[quote], mark);
-    const MessageText message('"' + each.text.substr(quote + 1, end - quote - 1) + '"', false);
-    return std::ranges::any_of(lines, [&](const std::string& line) { return message.fits(line); });
+    return std::ranges::any_of(lines, std::bind_front(&has_failure_message, each.text));
   });
 }
 
@@ -167,6 +166,10 @@ std::optional<std::string> silent_check_of(const std::vector<Branch>& branches,
   };
   const auto ends = [&](const Branch& each) { return each.has(patterns.ending); };
   for (auto each = branches.begin(); each != branches.end(); ++each) {
+    for (const Statement& statement : each->statements) {
+      if (flags.contains(patterns.comparison.match(statement.text).value_or("")))
+        return statement.text;
+    }
     if (!patterns.condition.match(each->header) || each->has(patterns.message) ||
         each->has(check_patterns().failure_text))
       continue;
@@ -181,28 +184,6 @@ std::optional<std::string> silent_check_of(const std::vector<Branch>& branches,
 
 }  // namespace
 
-bool is_installed_file(const std::string& path) {
-  static const LogPattern installed(
-      "^/(usr/(local/)?)?(s?bin|lib|share|etc|proc|sys|dev)|^/opt/|/(node_modules|gems|vendor)/");
-  return installed.match(path).has_value();
-}
-
-std::vector<ScriptEdit> script_texts(const sim::process::ExecutedProgram& interpreter,
-                                     const std::set<std::string>& paths_read,
-                                     const FileReader& read_file) {
-  static const LogPattern language("^(node|perl|ruby|php|[gm]?awk)[0-9.]*$"),
-      script("\\.([cm]?[jt]s|p[lm]|t|rb|php|awk)$");
-  if (!language.match(interpreter.name)) return {};
-  std::vector<ScriptEdit> texts;
-  for (const std::string& each : interpreter.arguments) texts.push_back({"", each, each});
-  for (const std::string& path : paths_read) {
-    const std::string text = is_installed_file(path) ? "" : read_file(path).value_or("");
-    if (!text.empty() && (script.match(path) || text.starts_with("#!")))
-      texts.push_back({path, text, text});
-  }
-  return texts;
-}
-
 FailureFlags find_failure_flags(std::vector<ScriptEdit> texts,
                                 const std::set<std::string>& known_lines) {
   std::vector<Branch> branches;
@@ -211,8 +192,12 @@ FailureFlags find_failure_flags(std::vector<ScriptEdit> texts,
   for (const Branch& branch : branches | std::views::reverse) {
     if (!prints_any_of(branch, known_lines)) continue;
     for (const Statement& each : branch.statements | std::views::reverse) {
+      if (flag_patterns().addition.match(each.text) && !each.text.contains("FAIL"))
+        texts[branch.part].edited.replace(each.begin, each.text.size(), "0");
       const std::optional<Update> update = update_of(each);
-      if (!update || check_patterns().count.match(update->variable)) continue;
+      if (!update || flag_patterns().addition.match(each.text) ||
+          check_patterns().count.match(update->variable))
+        continue;
       flags.insert(update->variable);
       texts[branch.part].edited.replace(update->begin, update->size, "0");
     }

@@ -8,20 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/process/command.hpp"
 #include "tools/backends/servers/control_facts.hpp"
-#include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
-
-/// Returns true for the absolute path of a file of the system or of a library.
-bool is_installed_file(const std::string& path);
-
-/// Returns the arguments of `interpreter` and the scripts among `paths_read`, as edits that change
-/// nothing. Returns nothing unless it interprets one of those languages.
-std::vector<ScriptEdit> script_texts(const sim::process::ExecutedProgram& interpreter,
-                                     const std::set<std::string>& paths_read,
-                                     const FileReader& read_file);
 
 struct FailureFlags {
   /// The source of a check that may fail the script without a message.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
@@ -13,86 +14,73 @@ constexpr const char* kFailedTest = "not ok";
 
 }  // namespace
 
-void LostChecks::on_program_start(const sim::process::ExecutedProgram& program, int process) {
-  const int script = programs_.find(process)->parent;
-  if (program.name == "sleep") last_steps_.erase(script);
-  if (!only_waits(program.name) && !program.ignores_interrupt)
-    note_step(script,
-              {program.arguments, is_shell_utility(program.name) && !runs_scripts(program.name)});
-}
-
-void LostChecks::on_network_use(int process) { note_step(programs_.owner_of(process), {}); }
-
-// A utility often only filters the output of the program before it.
-void LostChecks::note_step(int owner, LastStep step) {
-  for (Line& line : lines_) line.is_lost &= line.owner != owner || line.retry != step.step;
-  if (!step.is_utility || !last_steps_.contains(owner) || last_steps_.at(owner).is_utility)
-    last_steps_[owner] = std::move(step);
-}
-
 void LostChecks::on_output(std::string_view bytes, int process) {
+  static const LogPattern harmless("FAIL(ED)?: *(0|\\[]|[Nn]one)($|[ ,])|\\((as )?expected\\)$");
   if (!bytes.contains("FAIL") && !bytes.contains(kFailedTest)) return;
+  const int owner = programs_.owner_of(process);
   for (const std::string& line : split_at(bytes, '\n')) {
-    if (is_failed_check(line) || line.starts_with(kFailedTest)) add_line(line, process);
+    if (owner != 0 &&
+        (line.starts_with(kFailedTest) || (is_failed_check(line) && !harmless.match(line))))
+      add_line(line, owner);
   }
 }
 
-// A program that prints the line of another has only copied it, and one without such a message in
-// its own text shows data, such as a server's response.
-void LostChecks::add_line(const std::string& text, int process) {
-  using enum ScriptSource::Recovery;
-  constexpr std::size_t kLinesMax = 256;
-  static const LogPattern retries("[Rr]etry|RETRY|[Tt]rying again");
-  const int owner = programs_.owner_of(process);
-  const CommandPrograms::Process* printer = programs_.find(owner);
-  if (printer == nullptr) return;
-  std::erase_if(lines_, [&](const Line& each) {
-    return each.text == text && each.owner == owner && (!each.is_lost || each.retry);
-  });
-  const std::string name = step_name(printer->program);
-  const auto is_same = [&](const Line& each) { return each.text == text && each.owner == owner; };
-  if (first_printers_.try_emplace(text, name).first->second != name ||
-      std::ranges::any_of(lines_, is_same) ||
-      std::cmp_greater_equal(std::ranges::count(lines_, owner, &Line::owner), kLinesMax))
-    return;
-  std::optional<ScriptSource::Recovery> recovery;
-  if (runs_scripts(printer->program.name)) {
-    recovery = programs_.source_of(*printer).recovery_from(text);
-  } else if (is_failed_check(text) && programs_.has_own_text(owner, "FAIL")) {
-    recovery = retries.match(text) ? by_repetition : none;
+// A program that prints the line of another has only copied it.
+void LostChecks::add_line(const std::string& line, int owner) {
+  constexpr std::size_t kChecksMax = 32;  // Each takes a search of the source.
+  const std::string name =
+      line.starts_with(kFailedTest) ? line : printed_failures(line).front().cause;
+  std::map<std::string, Check>& checks = printers_[owner].checks;
+  if (!checks.contains(name)) {
+    if (checks.size() == kChecksMax) return;
+    const std::string program = step_name(programs_.find(owner)->program);
+    const bool is_first = first_printers_.try_emplace(name, program).first->second == program;
+    checks[name].tolerance = is_first ? tolerance_of(line, owner) : std::nullopt;
   }
-  if (!recovery) return;
-  // Other languages may buffer their output, so its order among their steps is unknown.
-  Line line{text, owner, recovery == none};
-  if (recovery == by_repetition && is_shell_utility(printer->program.name) &&
-      runs_scripts(printer->program.name) && last_steps_.contains(owner)) {
-    line.is_lost = true;
-    line.retry = last_steps_.at(owner).step;
+  ++checks[name].count;
+}
+
+// A program without such a message in its own text shows data, such as the response of a server.
+std::optional<std::size_t> LostChecks::tolerance_of(const std::string& line, int owner) {
+  static const LogPattern retries(
+      "[Rr]etrying|will retry|[Tt]rying again|[Aa]ttempt [0-9]+ ?(/|of)");
+  const CommandPrograms::Process& printer = *programs_.find(owner);
+  const CommandPrograms::Process* caller = programs_.find(printer.parent);
+  if (caller != nullptr && programs_.source_of(*caller).searches_for(line)) return std::nullopt;
+  if (runs_scripts(printer.program.name)) {
+    std::optional<ScriptSource>& source = printers_[owner].source;
+    if (!source) source = programs_.source_of(printer);
+    return source->tolerance_of(line);
   }
-  lines_.push_back(std::move(line));
+  const auto may_print = [&](const std::string& text) { return has_failure_message(text, line); };
+  if (!is_failed_check(line) || std::ranges::none_of(programs_.own_texts(owner), may_print))
+    return std::nullopt;
+  return retries.match(line) ? SIZE_MAX : 0;
 }
 
 // The status of a program that fails reports its lines; see RetriedSteps::lost_checks().
 void LostChecks::on_child_exit(const sim::process::ChildExit& child) {
-  last_steps_.erase(child.id);
-  if (!child.status.is_success())
-    std::erase_if(lines_, [&](const Line& each) { return each.owner == child.id; });
+  if (!child.status.is_success()) printers_.erase(child.id);
+  if (printers_.contains(child.id)) printers_.at(child.id).source.reset();
 }
 
 std::set<std::string> LostChecks::causes() const {
   std::set<std::string> causes;
-  for (const Line& line : lines_) {
-    if (line.is_lost && is_failed_check(line.text))
-      causes.insert(printed_failures(line.text).front().cause);
+  for (const auto& [owner, printer] : printers_) {
+    for (const auto& [name, check] : printer.checks) {
+      if (check.is_lost() && !name.starts_with(kFailedTest)) causes.insert(name);
+    }
   }
   return causes;
 }
 
 std::string LostChecks::without_recovered_tests(std::string_view output) const {
   std::map<std::string, bool> is_recovered;
-  for (const Line& line : lines_) {
-    if (line.text.starts_with(kFailedTest))
-      is_recovered.try_emplace(line.text, true).first->second &= !line.is_lost;
+  for (const auto& [owner, printer] : printers_) {
+    for (const auto& [name, check] : printer.checks) {
+      if (name.starts_with(kFailedTest) && check.tolerance)
+        is_recovered.try_emplace(name, true).first->second &= !check.is_lost();
+    }
   }
   if (is_recovered.empty()) return std::string(output);
   std::vector<std::string> lines = split_at(output, '\n');

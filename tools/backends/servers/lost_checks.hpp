@@ -7,7 +7,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "tools/backends/servers/command_programs.hpp"
 
@@ -20,8 +19,6 @@ class LostChecks {
   explicit LostChecks(const CommandPrograms& programs) : programs_(programs) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_program_start(const sim::process::ExecutedProgram& program, int process);
-  void on_network_use(int process);
   void on_output(std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
 
@@ -31,25 +28,23 @@ class LostChecks {
   std::string without_recovered_tests(std::string_view output) const;
 
  private:
-  using Step = std::vector<std::string>;  // A command line. Empty for the use of the network.
-  struct Line {
-    std::string text;
-    int owner = 0;  // See CommandPrograms::owner_of().
-    bool is_lost = true;
-    std::optional<Step> retry = {};  // If the owner takes this step again, the line is not lost.
+  struct Check {
+    bool is_lost() const { return tolerance && count > *tolerance; }
+
+    std::optional<std::size_t> tolerance;  // See ScriptSource::tolerance_of().
+    std::size_t count = 0;
   };
-  struct LastStep {
-    Step step;
-    bool is_utility = false;
+  struct Printer {
+    std::optional<ScriptSource> source;
+    std::map<std::string, Check> checks;  // By the cause of a `FAIL:` line, or by a line of TAP.
   };
 
-  void note_step(int owner, LastStep step);
-  void add_line(const std::string& text, int process);
+  void add_line(const std::string& line, int owner);
+  std::optional<std::size_t> tolerance_of(const std::string& line, int owner);
 
   const CommandPrograms& programs_;
-  std::vector<Line> lines_;
-  std::map<std::string, std::string> first_printers_;  // The name of the program, by line.
-  std::map<int, LastStep> last_steps_;                 // By owner, since it has last slept.
+  std::map<int, Printer> printers_;                    // By CommandPrograms::owner_of().
+  std::map<std::string, std::string> first_printers_;  // The name of the program, by check.
 };
 
 }  // namespace ordeal::tools

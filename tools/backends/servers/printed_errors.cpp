@@ -16,9 +16,19 @@ constexpr std::size_t kErrorsMax = 64;
 
 bool is_tolerated(const std::string& line) {
   static const LogPattern transient(
-      "connect|econn|broken.?pipe|epipe|timed? ?out|timeout|unreachable|unavailable|urlerror|"
-      "socket|fetch failed|retry|attempt|warning|ignor");
+      "connection ?(refused|reset|closed|aborted|error)|(not|n't|to) "
+      "connect|econn|broken.?pipe|epipe|"
+      "timed out|timeouterror|unreachable|unavailable|urlerror|socket hang|fetch failed|starting "
+      "up|"
+      "retrying|will retry|attempt [0-9]|ignoring|continuing");
   return transient.match(lower_case(line)) && !line.contains("Assertion");
+}
+
+bool reports_success(const std::string& line) {
+  static const LogPattern success("^[^A-Za-z]*(ok|OK|PASS|[Pp]ass|✓)|(ok|OK|PASS(ED)?|passed)]?$"),
+      comparison("[Ee]xpected:? ([^ ,]+),? got:? ([^ )]+)");
+  const std::vector<std::string> values = comparison.groups(line);
+  return success.match(line) || (!values.empty() && values[1] == values[2]);
 }
 
 bool is_indented(const std::string& line) {
@@ -60,6 +70,15 @@ std::vector<std::string> tracebacks_in(const Lines& lines) {
   return tracebacks;
 }
 
+void add_causes(std::vector<ExitCause>& causes, const std::vector<ExitCause>& others) {
+  for (const ExitCause& other : others) {
+    const auto is_same = [&](const ExitCause& each) {
+      return each.cause == other.cause && each.site == other.site;
+    };
+    if (std::ranges::none_of(causes, is_same)) causes.push_back(other);
+  }
+}
+
 std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
                                     sim::process::ExitStatus status) {
   std::vector<ExitCause> causes;
@@ -77,16 +96,24 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
   static const std::array<LogPattern, 3> forms = {
       LogPattern("^([-0-9TZ:.,+ ]* )?\\[?(ERROR|[Ee]rror)[]:] *[A-Za-z]"),
       LogPattern("^[^ ]+:[0-9]+: .*([Cc]heck|CHECK|[Aa]ssert|ASSERT|[Ee]xpect).* fail"),
-      LogPattern("^[^ +].*( is wrong| mismatch|[Ee]xpected .*(got|but|found|actual))|^[Ww]rong ")};
-  static const LogPattern success("^[^A-Za-z]*(ok|OK|PASS|[Pp]ass|✓)");
+      LogPattern("^[^ +].*( is wrong| mismatch:|[Ee]xpected .*(got|but|found|actual))|^[Ww]rong ")};
   if (status.code == 0) return {};
   const Lines lines = split_at(without_colors(without_ignored_exceptions(output)), '\n');
-  if (const auto tracebacks = tracebacks_in(lines); !tracebacks.empty())
+  if (std::vector<std::string> tracebacks = tracebacks_in(lines); !tracebacks.empty()) {
+    // A loop over tests catches all their exceptions in one place. Any other is only logged.
+    const auto handler_of = [](const std::string& text) {
+      const std::vector<SourceFrame> frames = final_traceback(text).frames;
+      return frames.empty() ? "" : frames.back().location;
+    };
+    std::erase_if(tracebacks, [&, last = handler_of(tracebacks.back())](const std::string& each) {
+      return !each.contains("Assertion") && handler_of(each) != last;
+    });
     return causes_after(tracebacks, status);
+  }
   for (const LogPattern& form : forms) {
     Lines errors = lines;
     std::erase_if(errors, [&](const std::string& line) {
-      return !form.match(line) || success.match(line) || is_tolerated(line);
+      return !form.match(line) || reports_success(line) || is_tolerated(line);
     });
     if (std::vector<ExitCause> causes = causes_after(errors, status); !causes.empty())
       return causes;
@@ -95,24 +122,18 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 }
 
 bool has_failed_thread(std::string_view output) {
-  static const LogPattern start("Exception in thread [^\"]"), exception("^ *([A-Za-z_.]+)(:|$)");
+  static const LogPattern exception("^ *[A-Za-z_.]+(Error|Exception)(:|$)"),
+      chain("^ *(During handling of|The above exception was)");
   if (!output.contains("Exception in thread ")) return false;
+  const Lines lines = split_at(output, '\n');
   bool is_in_report = false;
-  for (const std::string& line : split_at(output, '\n')) {
-    const std::string name = is_in_report ? exception.match(line).value_or("") : "";
-    if (name == "AssertionError") return true;
-    is_in_report = start.match(line) || (is_in_report && !name.ends_with("Error"));
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    is_in_report |= lines[i].contains("Exception in thread ") && lines[i].ends_with(':');
+    if (!is_in_report || !exception.match(lines[i])) continue;
+    is_in_report = i + 2 < lines.size() && chain.match(lines[i + 2]);
+    if (!is_in_report && lines[i].contains("AssertionError")) return true;
   }
   return false;
-}
-
-void add_causes(std::vector<ExitCause>& causes, const std::vector<ExitCause>& others) {
-  for (const ExitCause& other : others) {
-    const auto is_same = [&](const ExitCause& each) {
-      return each.cause == other.cause && each.site == other.site;
-    };
-    if (std::ranges::none_of(causes, is_same)) causes.push_back(other);
-  }
 }
 
 }  // namespace ordeal::tools

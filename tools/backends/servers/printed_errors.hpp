@@ -10,16 +10,13 @@
 
 namespace ordeal::tools {
 
-/// Returns, for each error in `output`, the cause that an exit with `status` would have directly
-/// after it. Returns nothing unless there are different errors of one form. Errors of the network
-/// do not count, because programs log and tolerate them.
+/// Returns, for each error in the `output` of one program, the cause that an exit with `status`
+/// would have directly after it. Returns nothing unless there are different errors of one form.
+/// Errors of the network do not count, because programs log and tolerate them.
 std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output);
 
 /// Returns true if a thread of Python has ended with a failed assertion, which does not fail its
 /// process.
 bool has_failed_thread(std::string_view output);
-
-/// Appends those of `others` that `causes` lacks.
-void add_causes(std::vector<ExitCause>& causes, const std::vector<ExitCause>& others);
 
 }  // namespace ordeal::tools

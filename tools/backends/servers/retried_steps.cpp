@@ -34,6 +34,11 @@ bool selects_failed_tests(const ExecutedProgram& program) {
   return has_match(program.arguments, option);
 }
 
+bool only_waits(const ExecutedProgram& program) {
+  static const LogPattern name("^(sleep|date|expr|seq|test|\\[|true|printf|echo)$");
+  return name.match(program.name).has_value();
+}
+
 bool only_copies(const ExecutedProgram& program) {
   static const LogPattern name("^(tee|cat|tail|grep)$");
   return name.match(program.name).has_value();
@@ -55,7 +60,7 @@ void RetriedSteps::on_program_start(const ExecutedProgram& program, int process,
 }
 
 void RetriedSteps::begin_step(const ExecutedProgram& program, Script& script) {
-  if (only_waits(program.name) || only_copies(program)) return;
+  if (only_waits(program) || only_copies(program)) return;
   const auto is_same = [&](const ExecutedProgram& each) { return is_repetition(each, program); };
   if (std::ranges::any_of(script.passed, is_same)) {  // This is a loop that goes on in any case.
     std::erase_if(retried_, [&](const Step& each) { return is_same(each.program); });

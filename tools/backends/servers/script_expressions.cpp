@@ -34,6 +34,20 @@ bool MessageText::fits(const std::string& line) const {
   return std::ranges::all_of(words, [&](auto& word) { return line.contains(word); });
 }
 
+bool has_failure_message(const std::string& text, const std::string& line) {
+  constexpr std::size_t kContextBytes = 20, kMessageBytesMax = 200;
+  constexpr std::string_view kDelimiters("\"'`\n\0", 5);
+  static const LogPattern comparison(
+      "(With|with\\??|includes|match|index[A-Za-z]*|=[=~]| eq|/)[ (^\"'`]*$");
+  for (std::size_t at = text.find("FAIL"); at != text.npos; at = text.find("FAIL", at + 1)) {
+    const std::size_t context = std::min(at, kContextBytes);
+    const std::string rest = text.substr(at, kMessageBytesMax);
+    const MessageText message('"' + rest.substr(0, rest.find_first_of(kDelimiters)) + '"', false);
+    if (!comparison.match(text.substr(at - context, context)) && message.fits(line)) return true;
+  }
+  return false;
+}
+
 std::string shell_repair(const std::string& test, bool outcome) {
   static const LogPattern comparison(
       "^(\\[\\[? +|test +|\\(\\( *)\"?\\$?\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"? *"

@@ -21,6 +21,10 @@ struct MessageText {
   bool has_values = false;
 };
 
+/// Returns true if a string literal of `text`, which is source code in any language or an
+/// executable, may have printed the `FAIL:` line `line`.
+bool has_failure_message(const std::string& text, const std::string& line);
+
 /// Returns the assignment after which the shell's `test` has `outcome`, or "true". The script may
 /// use that variable again, as in `status=$((status + ret))`.
 std::string shell_repair(const std::string& test, bool outcome);

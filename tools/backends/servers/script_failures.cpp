@@ -8,7 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -240,9 +239,12 @@ void request_target_names(sim::process::Command& command) {
 }
 
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
-  for (const auto& [cause, step] : steps) {
-    if (step.site.empty() || !std::ranges::contains(causes, step.site, &ExitCause::site))
-      causes.push_back({cause, "", " after the " + cause});
+  for (const auto& [name, step] : steps) {
+    const auto is_same = [&](const ExitCause& each) {
+      return (!step.site.empty() && each.site == step.site) ||
+             (each.suffix == step.exit.suffix && each.site == step.exit.site);
+    };
+    if (std::ranges::none_of(causes, is_same)) causes.push_back(step.exit);
   }
 }
 
@@ -285,10 +287,7 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
   std::vector<std::string> lines = split_at(output, '\n');
   std::erase(lines, "");
   std::vector<ExitCause> causes = printed_failures(output, folders);
-  if (causes.empty()) causes = {exit_cause(status, output, {}, ends_with_message)};
-  if (std::ranges::none_of(lines, is_failed_check))
-    add_causes(causes, printed_errors(status, output));
-  if (!causes.front().is_step) return causes;
+  if (causes.empty()) return {exit_cause(status, output, {}, ends_with_message)};
   if (has_unnamed_check(lines)) causes.push_back(failed_step("a check without a name"));
   if (status.signal == 0 && (is_failed_check(lines.back()) ||
                              (lines.back().starts_with("Failed: ") && summary.match(lines.back()))))
@@ -296,7 +295,7 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
   const ExitCause last =
       exit_cause(status, output, {}, ends_with_message && !summary.match(lines.back()));
   if (status.signal == 0 && last.cause == exit_cause(status, "").cause) return causes;
-  add_causes(causes, {last});
+  causes.push_back(last);
   return causes;
 }
 

@@ -37,7 +37,7 @@ std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders fol
                                         bool with_ignored = false);
 
 /// Returns printed_failures(), a further cause if a summary counts more failed checks, and the
-/// exit_cause() unless those explain the exit. Without a failed check, adds printed_errors().
+/// exit_cause() unless those explain the exit.
 /// `ends_with_message` is true if the last line was written to standard error just before the exit.
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
                                        bool ends_with_message, const MakeFolders& folders = {});
@@ -65,12 +65,14 @@ void request_target_names(sim::process::Command& command);
 
 struct FailedStep {
   sim::process::ExitStatus status;
-  std::string site;  ///< That of the assertion or traceback with which its output ends, if any.
+  ExitCause exit;
+  std::string site =
+      {};  ///< That of the assertion or traceback with which its output ends, if any.
 };
-/// By a cause such as "SIGSEGV of test_money".
+/// By a name such as "SIGSEGV of test_money".
 using FailedSteps = std::map<std::string, FailedStep>;
 
-/// Appends the causes of `steps`, unless `causes` has their sites already.
+/// Appends the causes of `steps`, unless `causes` has them or their sites already.
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
 
 struct Recipe {

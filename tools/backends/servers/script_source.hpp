@@ -2,7 +2,6 @@
 // Reads the source of a script, to learn how it uses the exit status of a step. Its system calls do
 // not show that: `a || a` and `a; a` make the same ones if `a` fails at first.
 
-#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,13 +25,6 @@ bool is_named_like_test(const sim::process::ExecutedProgram& program);
 
 class ScriptSource {
  public:
-  /// How a script may rightly succeed after a failed check.
-  enum class Recovery : std::uint8_t {
-    none,
-    by_repetition,  ///< It retries the check, but may also give up.
-    certain         ///< It expects the failure, or goes on only once the check has passed.
-  };
-
   /// The source consists of the arguments of `interpreter` and the files that its process has read.
   /// It is empty unless that is a shell or Python.
   ScriptSource(const sim::process::ExecutedProgram& interpreter,
@@ -57,9 +49,12 @@ class ScriptSource {
   bool discards_status_of_jobs() const;
   /// Returns true if a failure of `step` leads straight to an exit, as in `step || exit 1`.
   bool exits_after(const sim::process::ExecutedProgram& step) const;
-  /// `line` is a `FAIL:` line, or a line `not ok` of TAP, that the script has printed. Returns
-  /// nothing if it has no such message, and has thus only passed the line on.
-  std::optional<Recovery> recovery_from(const std::string& line) const;
+  /// Returns how often the script may print `line`, a `FAIL:` line or a line `not ok`, and rightly
+  /// succeed. That is SIZE_MAX if it expects the failure, or retries the check and fails when it
+  /// gives up. Returns nothing if it has no such message, and has thus only passed the line on.
+  std::optional<std::size_t> tolerance_of(const std::string& line) const;
+  /// Returns true if the script runs `grep` with a word of `line` other than "FAIL".
+  bool searches_for(const std::string& line) const;
   /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
   /// a statement whose status is discarded. `step || true` shows that a failure is expected.
   bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;
@@ -85,7 +80,7 @@ class ScriptSource {
 
  private:
   class Forcing;
-  class Recoveries;
+  class Recovery;
 
   // A file, or an argument if `path` is empty.
   struct Part {
@@ -128,6 +123,7 @@ class ScriptSource {
                                            const std::set<std::size_t>& calls) const;
   bool discards_statuses(const std::set<std::size_t>& calls) const;
   bool is_status_tested(std::size_t index) const;
+  bool is_status_read_after_branch(std::size_t call) const;
   bool is_job_tested(std::size_t call) const;
   bool overwrites_status(std::size_t call, const std::set<std::size_t>& calls) const;
   bool decides_repetition(std::size_t call, const std::set<std::size_t>& calls) const;

@@ -2,42 +2,60 @@
 // has printed a failed check.
 
 #include <algorithm>
+#include <cstdlib>
+#include <span>
 
 #include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
-#include "tools/backends/supervisor/shell_utilities.hpp"
 
 namespace ordeal::tools {
+namespace {
 
-class ScriptSource::Recoveries {
+struct RecoveryPatterns {
+  LogPattern jump{"^break( |$)|^(return|exit)( +[0$]|$)"};
+  LogPattern failed_return{"^return +[^0]|^false$"};
+  LogPattern failed_ending{"^exit +[^0]|^echo (raise|assert)"};
+  LogPattern limit{" -[lg][te] |[<>]|^(true|:|read|IFS=|for |\\[ +True )"};
+  LogPattern end_of_loop{"^done([ \t<>|)&]|$)"};
+  LogPattern python_call{"^command +(not +)?"}, negated_call{"^command +not "};
+};
+
+const RecoveryPatterns& recovery_patterns() {
+  static const RecoveryPatterns patterns;
+  return patterns;
+}
+
+}  // namespace
+
+// Follows the statements that may have printed a line to their callers, until a loop or a condition
+// excuses the line.
+class ScriptSource::Recovery {
  public:
-  Recoveries(const ScriptSource& source, const std::string& line)
+  Recovery(const ScriptSource& source, const std::string& line)
       : source_(source), all_(source.statements_), line_(line) {}
 
-  // If several statements may have printed the line, only a repetition shows that it was retried.
-  std::optional<Recovery> result() {
-    const auto has_mark = [&](const Statement& each) {
-      return line_.starts_with("not ok") ? each.text.contains("not ok")
-                                         : !!check_patterns().failure_text.match(each.text);
-    };
-    if (std::ranges::none_of(all_, has_mark)) return std::nullopt;
+  std::optional<std::size_t> tolerance() {
     std::vector<std::size_t> origins;
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const std::string& text = all_[i].text;
-      if (has_mark(all_[i]) && text.contains(' ') &&
-          MessageText(text.substr(text.find(' ')), false).fits(line_))
+      const bool has_mark =
+          line_.starts_with("not ok")
+              ? text.contains("not ok")
+              : text.contains("FAIL") && check_patterns().failure_text.match(text);
+      if (has_mark && all_[i].keyword.empty() &&
+          (MessageText(text.substr(text.find(' ') + 1), false).fits(line_) ||
+           has_failure_message(text, line_)))
         origins.push_back(i);
     }
-    for (const std::size_t i : most_similar(origins)) follow(i, all_[i].condition);
-    if (outcomes_ == std::set{Recovery::certain}) return Recovery::certain;
-    return outcomes_.empty() || outcomes_ == std::set{Recovery::none} ? Recovery::none
-                                                                      : Recovery::by_repetition;
+    if (origins.empty()) return std::nullopt;
+    for (const std::size_t i : most_similar(origins)) follow(i, all_[i].condition, false);
+    return tolerances_.empty() ? 0 : std::ranges::min(tolerances_);
   }
 
  private:
   struct Loop {
-    std::size_t begin, end;
+    std::size_t begin, last_condition, end;
   };
 
   // Returns those of `indexes` whose statements have the most words of the line.
@@ -53,144 +71,216 @@ class ScriptSource::Recoveries {
     return indexes;
   }
 
+  std::string callee_of(std::size_t index) const {
+    std::string text = recovery_patterns().python_call.replace_all(all_[index].text, "");
+    std::erase(text, ')');
+    return first_word(text);
+  }
+
+  std::vector<std::size_t> callers_of(const std::string& function) const {
+    std::vector<std::size_t> calls;
+    for (std::size_t i = 0; !function.empty() && i < all_.size(); ++i) {
+      if (all_[i].function != function && has_word(all_[i].text, function)) calls.push_back(i);
+    }
+    return calls;
+  }
+
   // Statement `index` prints the line, or calls a function that does, if its `check` has failed.
-  void follow(std::size_t index, std::optional<std::size_t> check) {
+  // `can_fail` is true if that function has a status that shows the failure.
+  void follow(std::size_t index, std::optional<std::size_t> check, bool can_fail) {
     if (!visited_.insert(index).second) return;
     for (const Loop& loop : loops_around(index)) {
-      const Recovery recovery =
-          recovery_in(loop, index, check >= loop.begin ? check : std::nullopt);
-      if (recovery != Recovery::none) return void(outcomes_.insert(recovery));
+      if (const auto count = tolerance_in(loop, index, check >= loop.begin ? check : std::nullopt))
+        return tolerances_.push_back(*count);
     }
-    if (check == index && source_.may_retry({all_[index].text, {first_word(command_of(index))}}) &&
-        !all_[index].connector.empty())
-      return void(outcomes_.insert(Recovery::by_repetition));
-    if (check == index && is_handled(index)) return void(outcomes_.insert(Recovery::certain));
+    if (const std::size_t count = can_fail ? tolerance_of_call(index) : 0)
+      return tolerances_.push_back(count);
     const std::string& function = all_[index].function;
-    std::vector<std::size_t> calls, indirect_calls;
-    for (const std::size_t call : source_.calls_of({function, {function}})) {
-      if (all_[call].function == function) continue;
-      (has_word(all_[call].text, function) ? calls : indirect_calls).push_back(call);
+    const std::vector<std::size_t> calls = callers_of(function);
+    // The script has succeeded, so a call whose failure would have ended it did not print the line.
+    if (calls.empty() && !(can_fail && fails_script(index))) tolerances_.push_back(0);
+    for (const Statement& each : all_) {
+      if (function.empty() || each.function != function) continue;
+      can_fail |= recovery_patterns().failed_return.match(each.text) ||
+                  recovery_patterns().failed_ending.match(each.text);
+      results_.insert(updated_variable(each.text));
     }
-    if (calls.empty() && !ends_script(index)) outcomes_.insert(Recovery::none);
-    const bool is_check = check || std::ranges::any_of(all_, [&](const Statement& each) {
-                            return each.function == function && each.text.starts_with("return");
-                          });
     for (const std::size_t call : most_similar(calls)) {
-      const std::string helper = first_word(command_of(call));  // As in `retry 3 check`.
-      const auto inner = std::ranges::find_if(indirect_calls, [&](std::size_t each) {
-        return all_[each].function == helper && all_[each].text.contains('$');
-      });
-      const std::size_t next = inner != indirect_calls.end() ? *inner : call;
-      follow(next, is_check ? next : all_[next].condition);
+      const auto helper_call = std::ranges::find_if(all_, [&](const Statement& each) {
+        return each.function == callee_of(call) && each.function != function &&
+               (each.text.starts_with("\"$") || each.text.starts_with('$'));
+      });  // As in `retry 3 check`.
+      const std::size_t next =
+          helper_call != all_.end() ? static_cast<std::size_t>(helper_call - all_.begin()) : call;
+      follow(next, check || can_fail ? next : all_[next].condition, can_fail);
     }
   }
 
-  std::string command_of(std::size_t index) const {
-    static const LogPattern python_call("^command +(not +)?");
-    return python_call.replace_all(all_[index].text, "");
+  // Returns true if the script fails whenever `call` does.
+  bool fails_script(std::size_t call) const {
+    const Statement& own = all_[call];
+    if (own.is_message()) return own.text.starts_with("echo assert");
+    if (own.keyword.empty() && own.connector.empty())
+      return source_.stops_at_errors() || call + 1 == all_.size() ||
+             all_[call + 1].text == "exit $?";
+    return std::ranges::any_of(all_, [&](const Statement& each) {
+      return each.condition == call && ends_in_failure(each);
+    });
   }
 
-  // The script has succeeded, so a call whose failure would have ended it did not print the line.
-  bool ends_script(std::size_t call) const {
-    return (all_[call].keyword.empty() && all_[call].connector.empty() &&
-            source_.stops_at_errors() && !all_[call].is_message()) ||
-           std::ranges::any_of(all_, [&](const Statement& each) {
-             return each.condition == call && check_patterns().failed_exit.match(each.text);
-           });
+  bool ends_in_failure(const Statement& statement) const {
+    const auto ends = [&](const Statement& each) {
+      return each.function == first_word(statement.text) && !each.condition &&
+             recovery_patterns().failed_ending.match(each.text);
+    };
+    return recovery_patterns().failed_ending.match(statement.text) ||
+           statuses_.contains(updated_variable(statement.text)) || std::ranges::any_of(all_, ends);
   }
 
-  // Returns true if the script expects `call` to fail, or takes another step if it does.
-  bool is_handled(std::size_t call) const {
-    static const LogPattern negation("^command +not "),
-        failure("^(exit|return) +[1-9]|^echo raise");
-    if (all_[call].keyword == "!" && all_[call].connector.empty()) return true;
-    if (all_[call].is_in_loop_condition()) return false;
-    for (std::size_t i = call + 1; i < all_.size(); ++i) {
-      const Statement& each = all_[i];
-      if (each.condition != call) continue;
-      const bool fails = each.is_in_report || failure.match(each.text) ||
-                         has_any_word(each.text, source_.reporters_) ||
-                         check_patterns().recorded_failure.match(each.text);
-      const bool is_step = !each.is_message() && updated_variable(each.text).empty() &&
-                           !check_patterns().quiet.match(each.text) &&
-                           !check_patterns().ending.match(each.text) &&
-                           !is_shell_utility(first_word(each.text));
-      const bool follows_failure =
-          source_.is_else(i) != (all_[call].is_negated || negation.match(all_[call].text));
-      const bool is_fallback = is_step && first_word(command_of(i)) == first_word(command_of(call));
-      if (follows_failure ? is_fallback || (is_step && !fails) : fails) return true;
+  // A script may expect `call` to fail, or call the same function again if it does.
+  std::size_t tolerance_of_call(std::size_t call) {
+    const Statement& own = all_[call];
+    const bool is_negated = own.is_negated || recovery_patterns().negated_call.match(own.text);
+    if ((own.keyword == "!" && own.connector.empty()) || own.text.starts_with("echo assert not "))
+      return SIZE_MAX;
+    if (call + 1 < all_.size() && all_[call + 1].text.contains("$?") &&
+        check_patterns().test.match(all_[call + 1].text) && fails_script(call + 1))
+      return SIZE_MAX;
+    for (std::size_t i = call + 1; i < all_.size() && !own.is_in_loop_condition(); ++i) {
+      if (all_[i].condition != call) continue;
+      if (source_.is_else(i) == is_negated) {
+        if (all_[i].is_in_report || ends_in_failure(all_[i])) return SIZE_MAX;
+      } else if (callee_of(i) == callee_of(call)) {
+        visited_.insert(i);
+        const std::size_t later = fails_script(i) ? SIZE_MAX : tolerance_of_call(i);
+        return later == SIZE_MAX ? later : later + 1;
+      }
     }
-    return false;
+    return 0;
   }
 
   // Returns the innermost loop first.
   std::vector<Loop> loops_around(std::size_t index) const {
-    static const LogPattern end_of_loop("^done([ \t<>|)&]|$)");
-    std::vector<Loop> loops;
-    std::vector<std::size_t> open;
+    std::vector<Loop> loops, open;
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const Statement& each = all_[i];
-      if (each.text.starts_with("for ") ||
-          (each.is_in_loop_condition() && (i == 0 || all_[i - 1].connector.empty())))
-        open.push_back(i);
-      if (!end_of_loop.match(each.text) || open.empty()) continue;
-      if (open.back() <= index && index < i) loops.push_back({open.back(), i});
-      open.pop_back();
+      if (!open.empty() && open.back().last_condition + 1 == i && !all_[i - 1].connector.empty()) {
+        open.back().last_condition = i;
+      } else if (each.text.starts_with("for ") || each.is_in_loop_condition()) {
+        open.push_back({i, i, i});
+      } else if (!open.empty() && recovery_patterns().end_of_loop.match(each.text)) {
+        open.back().end = i;
+        if (open.back().begin <= index && index < i) loops.push_back(open.back());
+        open.pop_back();
+      }
     }
     return loops;
   }
 
-  // Python buffers its output, so only the source shows whether it has given up without failing.
-  bool fails_at_end(Loop loop) const {
+  // Returns the variables that hold the outcome of `check`.
+  Words results_of(const Loop& loop, std::optional<std::size_t> check) const {
+    Words results = results_;
+    for (std::size_t i = loop.begin + 1; check && i < loop.end; ++i) {
+      const Statement& each = all_[i];
+      const std::string name = updated_variable(each.text);
+      const bool is_counter =
+          each.text.contains('+') && has_word(each.text.substr(each.text.find('=') + 1), name);
+      if (each.condition == check || (i == *check + 1 && each.text.contains("$?")) ||
+          (!is_counter && has_word(all_[*check].text, name)))
+        results.insert(name);
+    }
+    results.erase("");
+    return results;
+  }
+
+  // A loop retries a check if the success of that check ends it. Otherwise it takes samples, and
+  // the result is empty.
+  std::optional<std::size_t> tolerance_in(const Loop& loop, std::size_t index,
+                                          std::optional<std::size_t> check) const {
+    const Words results = results_of(loop, check);
+    bool has_limit = false, is_retry = false;
+    for (std::size_t i = loop.begin; i < loop.end; ++i) {
+      const Statement& each = all_[i];
+      if (i <= loop.last_condition) {
+        const bool is_limit = recovery_patterns().limit.match(each.text).has_value();
+        has_limit |= is_limit;
+        is_retry |= !is_limit && (!check || check == i || has_any_word(each.text, results));
+      } else if (recovery_patterns().jump.match(each.text)) {
+        has_limit = true;
+        if (each.is_in_report || (i == index + 1 && index != check && !each.begins_branch))
+          continue;
+        is_retry |= !(each.condition >= loop.begin) || each.condition == check ||
+                    (!check && i < index) || has_any_word(all_[*each.condition].text, results);
+      }
+    }
+    if (!is_retry) return std::nullopt;
+    if (!has_limit && !(check > loop.last_condition)) return SIZE_MAX;
+    return fails_at_end(loop) ? SIZE_MAX : std::max<std::size_t>(attempts_of(loop), 1) - 1;
+  }
+
+  // Returns true if the script fails when it gives up: within the loop, or just after it unless
+  // that depends on another check.
+  bool fails_at_end(const Loop& loop) const {
     constexpr std::size_t kDistanceMax = 4;
-    static const LogPattern failure("^(exit|return) +[^0]|^echo (raise|assert)");
-    for (std::size_t i = loop.begin; i < all_.size() && i <= loop.end + kDistanceMax; ++i) {
-      if (failure.match(all_[i].text) || check_patterns().recorded_failure.match(all_[i].text))
-        return true;
+    Words variables = results_;
+    for (std::size_t i = loop.begin; i < std::min(all_.size(), loop.end + kDistanceMax + 1); ++i) {
+      const Statement& each = all_[i];
+      if (each.function != all_[loop.begin].function) break;
+      if (i < loop.end) variables.insert(updated_variable(each.text));
+      variables.erase("");
+      const bool is_tied =
+          !(each.condition > loop.end) || has_any_word(all_[*each.condition].text, variables);
+      const bool is_bare_test = i > loop.end && check_patterns().test.match(each.text) &&
+                                has_any_word(each.text, variables) && fails_script(i);
+      const std::vector<std::size_t> calls = recovery_patterns().failed_return.match(each.text)
+                                                 ? callers_of(each.function)
+                                                 : std::vector<std::size_t>();
+      const bool fails_caller = !calls.empty() && std::ranges::all_of(calls, [this](auto call) {
+        return fails_script(call);
+      });
+      if (is_bare_test || (is_tied && (ends_in_failure(each) || fails_caller))) return true;
     }
     return false;
   }
 
-  // A loop retries a check if the success of that check ends it. Otherwise it takes samples.
-  Recovery recovery_in(Loop loop, std::size_t index, std::optional<std::size_t> check) const {
-    static const LogPattern jump("^break( |$)|^(return|exit)( +[0$]|$)"),
-        limit(" -[lg][te] |[<>]|^(true|:|read|IFS=|for |\\[ +True )");
-    std::size_t header_end = loop.begin;  // The last statement of its condition.
-    Words tested;                         // By the condition of the loop, apart from its limit.
-    bool has_limit = false, has_jump = false, sets_condition = false;
-    for (std::size_t i = loop.begin; i < loop.end; ++i) {
-      const Statement& each = all_[i];
-      const bool is_unconditional = !(each.condition >= loop.begin);
-      if (i == header_end) {
-        header_end += std::size_t{!each.connector.empty()};
-        has_limit |= limit.match(each.text).has_value();
-        if (!limit.match(each.text)) tested.merge(words_in(each.text));
-      } else if (jump.match(each.text)) {
-        const bool gives_up =
-            each.is_in_report || (i == index + 1 && index != check && !each.begins_branch);
-        has_limit = true;
-        has_jump |=
-            !gives_up && (is_unconditional || each.condition == check || (!check && i < index));
-      } else if (const std::string name = updated_variable(each.text);
-                 check && !name.empty() && tested.contains(name)) {
-        sets_condition |= each.condition == check || has_word(all_[*check].text, name);
+  // Returns 0 unless the source states the number.
+  std::size_t attempts_of(const Loop& loop) const {
+    static const LogPattern bound(
+        "(seq( +1)?|\\{1\\.\\.|range|-l[te]|-ge|-eq|<=?) *\"?\\$?\\{?([A-Za-z_0-9]+)"),
+        list("^for [^ ]+ +in +([^$*({]+)$");
+    for (const Statement& each : std::span(all_).subspan(loop.begin, loop.end - loop.begin)) {
+      if (const auto parts = bound.groups(each.text); !parts.empty()) {
+        const auto definition = std::ranges::find_if(
+            all_, [&](const Statement& other) { return other.text.starts_with(parts[3] + '='); });
+        const std::string value =
+            definition != all_.end() ? definition->text.substr(parts[3].size() + 1) : parts[3];
+        return std::strtoull(value.c_str(), nullptr, 10);
       }
+      if (const auto words = list.match(each.text)) return split_at(*words, ' ').size();
     }
-    const bool is_condition = !tested.empty() && (!check || check <= header_end);
-    if (is_condition && !has_limit) return Recovery::certain;
-    if (source_.is_python_ && !fails_at_end(loop)) return Recovery::none;
-    return is_condition || has_jump || sets_condition ? Recovery::by_repetition : Recovery::none;
+    return 0;
   }
 
   const ScriptSource& source_;
   const std::vector<Statement>& all_;
   const std::string& line_;
+  const Words statuses_ = source_.status_variables();
+  Words results_;  // The variables that the functions on the way have set.
   std::set<std::size_t> visited_;
-  std::set<Recovery> outcomes_;
+  std::vector<std::size_t> tolerances_;
 };
 
-std::optional<ScriptSource::Recovery> ScriptSource::recovery_from(const std::string& line) const {
-  return Recoveries(*this, line).result();
+std::optional<std::size_t> ScriptSource::tolerance_of(const std::string& line) const {
+  return Recovery(*this, line).tolerance();
+}
+
+bool ScriptSource::searches_for(const std::string& line) const {
+  Words words = words_in(line);
+  std::erase_if(words, [](const auto& word) { return word.size() < 4 || word.contains("FAIL"); });
+  return std::ranges::any_of(statements_, [&](const Statement& each) {
+    const std::size_t search = each.text.find("grep ");
+    return search != each.text.npos && has_any_word(each.text.substr(search), words);
+  });
 }
 
 }  // namespace ordeal::tools

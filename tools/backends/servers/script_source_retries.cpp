@@ -265,6 +265,21 @@ bool ScriptSource::records_failure_of(const ExecutedProgram& step) const {
   });
 }
 
+// Returns true if `call` ends a branch, and the statement after all branches reads its status.
+bool ScriptSource::is_status_read_after_branch(std::size_t call) const {
+  int depth = statements_[call].depth;
+  bool is_in_other_branch = false;
+  for (const Statement& each : std::span(statements_).subspan(call + 1)) {
+    if (each.depth < depth && (each.text == "fi" || each.text == "esac")) {
+      depth = each.depth;
+      is_in_other_branch = false;
+    } else if (!(is_in_other_branch |= each.begins_branch || each.keyword == "elif")) {
+      return retry_patterns().status.match(each.text).has_value();
+    }
+  }
+  return false;
+}
+
 // The last statement of a function passes its status on to a caller that may test it. A script that
 // expects the crash may search its message instead.
 bool ScriptSource::overlooks_failure_of(const ExecutedProgram& step) const {
@@ -278,7 +293,7 @@ bool ScriptSource::overlooks_failure_of(const ExecutedProgram& step) const {
            const bool only_reports = own.connector == "&&" && call + 1 < statements_.size() &&
                                      statements_[call + 1].is_message() &&
                                      statements_[call + 1].connector.empty();
-           return !is_searched && !is_status_tested(call) &&
+           return !is_searched && !is_status_tested(call) && !is_status_read_after_branch(call) &&
                   (own.connector.empty() || only_reports) && own.function.empty() &&
                   !own.text.ends_with('&') && !own.text.contains("$(") &&
                   !has_statement(retry_patterns().pipe_status);

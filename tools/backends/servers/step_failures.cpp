@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <csignal>
 
-#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
@@ -18,29 +18,41 @@ bool is_standard_utility(const sim::process::ExecutedProgram& program) {
          (program.arguments.empty() || !program.arguments.front().starts_with("./"));
 }
 
-FailedStep failed_step(ExitStatus status, const std::string& output) {
+void append_tail(std::string& text, std::string_view bytes) {
+  constexpr std::size_t kTailBytes = 64 << 10;
+  if (text.size() > 2 * kTailBytes) text.erase(0, text.size() - kTailBytes);
+  text += bytes;
+}
+
+FailedStep step_named(const std::string& cause, ExitStatus status, const std::string& output) {
   const bool may_have_site = status.signal == 0 || status.signal == SIGABRT;
-  return {status, may_have_site ? exit_cause(ExitStatus{1}, output).site : ""};
+  return {status,
+          {cause, "", " after the " + cause},
+          may_have_site ? exit_cause(ExitStatus{1}, output).site : ""};
 }
 
 // A folder such as "tests" may give the name.
 bool is_test_step(const sim::process::ExecutedProgram& program) {
-  static const LogPattern folder("(^|/)(tests?|checks|specs?|e2e|smoke)/[^/ ]+$"),
-      helper("(set|clean|tear).?(up|down)|wait|start|stop|client|helper|lib|common|util");
+  static const LogPattern test("(^|[-_.])(tests?|spec|smoke|e2e)([-_.0-9]|$)"),
+      folder("(^|/)(tests?|checks|specs?|e2e|smoke)/[^/ ]+$"),
+      helper(
+          "(set|clean|tear).?(up|down)|(^|[-_])(wait|start|stop|drop|reset|seed|create|init|load|"
+          "fetch|build)|client|server|helper|lib|common|util");
   const std::string name = first_word(step_name(program));
   const auto is_in_folder = [&](const std::string& each) {
     return each.ends_with(name) && folder.match(each);
   };
-  return !helper.match(name) &&
-         (is_named_like_test(program) || std::ranges::any_of(program.arguments, is_in_folder));
+  const bool has_prefix = name.starts_with("test_");
+  return has_prefix || (!helper.match(name) &&
+                        (test.match(name) || std::ranges::any_of(program.arguments, is_in_folder)));
 }
 
 }  // namespace
 
 bool StepFailures::Process::passes_on(ExitStatus status) const {
   constexpr int kSignalOffset = 128;
-  return (exits_at_crash && ends_with_crash && !crashes.empty()) ||
-         std::ranges::any_of(crashes, [&](const auto& each) {
+  return (exits_at_failure && ends_with_failure && !failures.empty()) ||
+         std::ranges::any_of(failures, [&](const auto& each) {
            return status.code == kSignalOffset + each.second.status.signal;
          });
 }
@@ -48,15 +60,19 @@ bool StepFailures::Process::passes_on(ExitStatus status) const {
 FailedSteps StepFailures::Process::fatal(ExitStatus status) const {
   if (status.is_success()) return {};
   FailedSteps steps =
-      ends_with_crash || has_recorded_crash || passes_on(status) ? crashes : FailedSteps();
+      ends_with_failure || has_recorded_failure || passes_on(status) ? failures : FailedSteps();
   if (steps.size() + recorded_exits.size() > 1) steps.insert_range(recorded_exits);
+  steps.insert_range(unnoticed_crashes);
+  if (has_failed_check) return steps;
+  for (const ExitCause& error : printed_errors(status, visible_output))
+    steps.emplace(error.cause + ' ' + error.site, FailedStep{status, error});
   return steps;
 }
 
 FailedSteps StepFailures::fatal(ExitStatus status) const {
-  FailedSteps crashes;
-  for (const auto& [id, process] : running_) crashes.merge(process.fatal(status));
-  return crashes;
+  FailedSteps steps;
+  for (const auto& [id, process] : running_) steps.merge(process.fatal(status));
+  return steps;
 }
 
 bool StepFailures::is_passed_on(ExitStatus status) const {
@@ -75,17 +91,15 @@ void StepFailures::on_program_start(const sim::process::ExecutedProgram& program
 }
 
 void StepFailures::on_output(std::string_view bytes, int process, bool is_visible) {
-  constexpr std::size_t kOutputBytesMax = 16 << 10;
   Process& writer = running_[programs_.owner_of(process)];
-  if (writer.output.size() > 2 * kOutputBytesMax)
-    writer.output.erase(0, writer.output.size() - kOutputBytesMax);
-  writer.output += bytes;
+  append_tail(writer.output, bytes);
+  if (is_visible) append_tail(writer.visible_output, bytes);
   writer.has_redirected_output |= !is_visible;
   if (!bytes.contains("FAIL") || std::ranges::none_of(split_at(bytes, '\n'), is_failed_check))
     return;
   writer.has_failed_check = true;
   for (const auto& [cause, step] : std::exchange(writer.latest, {})) {
-    writer.crashes.erase(cause);
+    writer.failures.erase(cause);
     writer.recorded_exits.erase(cause);
   }
 }
@@ -98,29 +112,31 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   if (child.status.is_success()) lost_.insert_range(step.lost);
   const int script = programs_.owner_of(child.parent);
   if (script == 0) return {};
-  FailedSteps crashes = step.fatal(child.status);
+  const std::string& caller = programs_.find(script)->program.name;
+  FailedSteps steps = step.fatal(child.status);
+  if (!is_make(caller) && !is_shell_utility(caller))  // It interprets the errors itself.
+    std::erase_if(steps, [](const auto& each) { return each.second.status.signal == 0; });
   if (child.status.is_crash() && !child.was_terminated) {
     if (const auto cause = note_crash(child, step, script))
-      crashes.emplace(*cause, failed_step(child.status, step.output));
-  } else if (child.status.signal == 0 && crashes.empty()) {
+      steps.emplace(*cause, step_named(*cause, child.status, step.output));
+  } else if (child.status.signal == 0) {
     note_exit(child, step, script);
   }
-  if (child.program.ignores_interrupt) return crashes;
+  if (child.program.ignores_interrupt) return steps;
   Process& parent = running_[script];
-  parent.ends_with_crash =
-      !crashes.empty() ||
-      (parent.ends_with_crash && is_standard_utility(child.program) && child.status.is_success());
-  if (crashes.empty()) return crashes;
+  parent.ends_with_failure =
+      !steps.empty() ||
+      (parent.ends_with_failure && is_standard_utility(child.program) && child.status.is_success());
+  if (steps.empty()) return steps;
   const ScriptSource source = programs_.source_of(*programs_.find(script));
   // A script that records the failure without a message prints its next line for another check.
-  if (!source.fails_silently_with(program->first_program)) parent.latest = crashes;
-  parent.crashes.insert_range(crashes);
-  parent.exits_at_crash = (child.status.is_crash() || step.passes_on(child.status)) &&
-                          source.exits_after(program->first_program);
+  if (!source.fails_silently_with(program->first_program)) parent.latest = steps;
+  parent.failures.insert_range(steps);
+  parent.exits_at_failure = (child.status.is_crash() || step.passes_on(child.status)) &&
+                            source.exits_after(program->first_program);
   // If `make` ignores a crash and its other failures are known, it succeeds.
-  parent.has_recorded_crash |=
-      is_make(child.program.name) || is_make(programs_.find(script)->program.name);
-  return crashes;
+  parent.has_recorded_failure |= is_make(child.program.name) || is_make(caller);
+  return steps;
 }
 
 // Returns the cause of the crash if that is a failure of its own. Any parent other than a shell or
@@ -135,9 +151,13 @@ std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExi
                             first_word(step_name(child.program));
   all_.insert(cause);
   if (child.program.ignores_interrupt) return std::nullopt;
-  if (source.overlooks_failure_of(called))
-    running_[script].lost.emplace(cause, FailedStep{child.status, ""});
-  running_[script].has_recorded_crash |= source.records_failure_of(called);
+  if (source.overlooks_failure_of(called)) {
+    const FailedStep failure = step_named(cause, child.status, step.output);
+    running_[script].lost.emplace(cause, failure);
+    if (!step.has_redirected_output && !step.has_failed_check)
+      running_[script].unnoticed_crashes.emplace(cause, failure);
+  }
+  running_[script].has_recorded_failure |= source.records_failure_of(called);
   const bool is_step = !is_standard_utility(child.program) &&
                        (is_make(caller.program.name) || is_shell_utility(caller.program.name));
   // A program that goes on after a `FAIL:` line, and then crashes, has a second bug.
@@ -161,13 +181,14 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   if (child.status.is_success()) return;
   const ScriptSource source = programs_.source_of(caller);
   const bool is_test = is_test_step(called) && !source.expects_failure_of(called);
-  if (is_test) failed_tests_.insert(name);
+  if (is_test && (source.overlooks_failure_of(called) || source.discards_status_of(called)))
+    failed_tests_.insert(name);
   if (step.has_failed_check) return;
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
   if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
-    parent.lost.emplace(cause, FailedStep{child.status, ""});
+    parent.lost.emplace(cause, step_named(cause, child.status, ""));
   if (!source.records_failure_of(called)) return;
-  parent.recorded_exits.emplace(cause, failed_step(child.status, step.output));
+  parent.recorded_exits.emplace(cause, step_named(cause, child.status, step.output));
   if (!source.fails_silently_with(called)) parent.latest = {{cause, {}}};
 }
 

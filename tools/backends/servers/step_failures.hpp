@@ -15,7 +15,7 @@ namespace ordeal::tools {
 
 /// Observes the processes of one test command. A step is left out if a `FAIL:` line names its
 /// failure. An exit code counts only if the script has recorded several failures, as in
-/// `for t in *; do $t || rc=1; done`.
+/// `for t in *; do $t || rc=1; done`. Each of the printed_errors() of a program counts as a step.
 class StepFailures {
  public:
   /// `programs` must outlive this object, and know each process during its callbacks.
@@ -33,7 +33,7 @@ class StepFailures {
   /// tests their status. REQUIRES: the command has succeeded.
   FailedSteps lost() const;
   /// Returns the steps that are named like tests, and have failed in their last run although their
-  /// script has not expected that.
+  /// script does not test their status.
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
@@ -42,20 +42,21 @@ class StepFailures {
 
  private:
   struct Process {
-    // A script that fails for another reason may have tolerated its crashes.
+    // A script that fails for another reason may have tolerated those of its steps.
     FailedSteps fatal(sim::process::ExitStatus status) const;
     bool passes_on(sim::process::ExitStatus status) const;
 
-    std::string output;  // Only its end.
-    FailedSteps crashes;
-    FailedSteps latest;  // Those of its last step, until a `FAIL:` line names them.
+    std::string output, visible_output;  // Only their ends.
+    FailedSteps failures;                // The crashes of its steps, and those that they pass on.
+    FailedSteps unnoticed_crashes;       // Those of `lost` that no message of it can concern.
+    FailedSteps latest;                  // Those of its last step, until a `FAIL:` line names them.
     FailedSteps recorded_exits;
     FailedSteps lost;  // They count only if it succeeds.
     bool has_redirected_output = false;
     bool has_failed_check = false;
-    bool has_recorded_crash = false;
-    bool ends_with_crash = false;  // Only successful utilities have run since the last one.
-    bool exits_at_crash = false;   // Its source then ends it, as in `step || exit 1`.
+    bool has_recorded_failure = false;
+    bool ends_with_failure = false;  // Only successful utilities have run since the last one.
+    bool exits_at_failure = false;   // Its source then ends it, as in `step || exit 1`.
   };
 
   std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,

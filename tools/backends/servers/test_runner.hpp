@@ -162,6 +162,7 @@ class TestRunner final : public DeploymentPhase {
   static std::function<sim::process::RunningProcess(int)> process_finder(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
+  TestOutput read_own_results(const Execution& execution, bool has_succeeded);
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
   void drop_retried_failures(const Execution& execution, TestOutput& output);
   void drop_quoted_progress(const Execution& execution, TestOutput& output) const;

@@ -9,6 +9,21 @@
 
 namespace ordeal::tools {
 
+TestOutput TestRunner::read_own_results(const Execution& execution, bool has_succeeded) {
+  TestOutput output =
+      read_output(execution,
+                  has_succeeded ? execution.lost_checks.without_recovered_tests(execution.output)
+                                : execution.output,
+                  execution.reports);
+  if (execution.passed_runners.has_unended_run()) {
+    drop_quoted_progress(execution, output);
+  } else if (has_succeeded) {
+    drop_quoted_failures(execution, output);
+    drop_retried_failures(execution, output);
+  }
+  return output;
+}
+
 // Handles a command that has succeeded. Drops the failures if only runners that have passed show
 // any.
 void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& output) const {

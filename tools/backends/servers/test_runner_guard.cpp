@@ -211,8 +211,8 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
     if (!is_visible || !output.cases.empty() || control_.failures().is_known(name, {"", check}) ||
         follows_server_failure(execution, {"", check}))
       continue;
-    suspicions_.emplace(name + " succeeded, but ignores the status of a step that failed (" +
-                            check + "); it must fail with that step, or discard the step's output",
+    suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + check +
+                            "); it must fail with that check, or discard its output",
                         kUnconfirmedFailureCode);
   }
   const bool is_excused =

@@ -160,7 +160,6 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
     execution.last_network_use = world_.now();
     execution.skip_probes.on_network_use(
         process, running_process(*host, process).name.starts_with("python"));
-    execution.lost_checks.on_network_use(process);
     if (!probes) return;
     probes->output_size = execution.output.size();
     if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)
@@ -200,7 +199,6 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   prepend(command.on_program_start, [&execution](const auto& program, int process, int parent) {
     execution.programs.on_program_start(program, process, parent);
     execution.failed_steps.on_program_start(program, process);
-    execution.lost_checks.on_program_start(program, process);
     if (execution.checks) execution.checks->on_program_start(program, process);
   });
   prepend(command.on_file_read,

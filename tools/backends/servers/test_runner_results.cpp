@@ -257,18 +257,7 @@ void TestRunner::add_runner_events(const Execution& execution, TestOutput& outpu
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  TestOutput output =
-      read_output(execution,
-                  status && status->is_success()
-                      ? execution.lost_checks.without_recovered_tests(execution.output)
-                      : execution.output,
-                  execution.reports);
-  if (execution.passed_runners.has_unended_run()) {
-    drop_quoted_progress(execution, output);
-  } else if (status && status->is_success()) {
-    drop_quoted_failures(execution, output);
-    drop_retried_failures(execution, output);
-  }
+  TestOutput output = read_own_results(execution, status && status->is_success());
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
   add_runner_events(execution, output);

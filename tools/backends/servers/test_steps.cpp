@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "tools/backends/servers/fail_fast.hpp"
-#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/result_search.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -225,9 +224,10 @@ std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::strin
   std::vector<ExitCause> causes = {recipe.target};
   if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
     causes.push_back(std::move(exit));
-  if (printed_failures(output).empty())
-    add_causes(causes, printed_errors(kStatusOfMake, without_masked_lines(output)));
-  add_steps(causes, recipe.steps);
+  FailedSteps steps = recipe.steps;
+  if (!masked_tests_.empty())  // The other steps may be their runners.
+    std::erase_if(steps, [](const auto& each) { return each.second.status.signal == 0; });
+  add_steps(causes, steps);
   const auto is_masked = [this](const std::string& check) {  // It may be only a part of a line.
     const auto has_check = [&](const std::string& line) { return line.ends_with(check); };
     return std::ranges::any_of(masked_lines_, has_check) || result_lines_.contains(check);

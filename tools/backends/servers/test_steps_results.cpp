@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/command_programs.hpp"
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/failure_flags.hpp"
 #include "tools/backends/servers/runner_specs.hpp"

@@ -21,13 +21,6 @@ inline bool is_shell_utility(std::string_view name) {
   return std::ranges::contains(kNames, name);
 }
 
-/// Returns true for a utility that a script may run between two attempts of a step.
-inline bool only_waits(std::string_view name) {
-  constexpr std::string_view kNames[] = {"[",   "date",  "echo", "expr", "printf",
-                                         "seq", "sleep", "test", "true"};
-  return std::ranges::contains(kNames, name);
-}
-
 /// Returns true for a shell or Python.
 inline bool runs_scripts(std::string_view name) {
   return name.starts_with("python") || (name.ends_with("sh") && is_shell_utility(name));
