@@ -311,14 +311,21 @@ class RegressionSearch {
 
   // Failures with other keys do not count. The guarded key fails the regression even if it needs
   // another kind of fault, because a partial fix may have left another way to the same bug.
+  // The user's own scenario may be much longer than a draw, so its cost limits the number of seeds.
   void search_new_draws_of_programs() {
-    const RunFamily& drawn = new_draws();
-    if (!drawn) return;
-    SearchTally tally = search_in(drawn, wide_.seeds / 2);
-    if (tally.recurrences == 0) return;
-    if (!is_recurrence(regression_, failing_run_of(regression_, drawn, *tally.failing)))
+    if (!takes_recurrence_in(new_draws(), wide_.seeds / 2))
+      takes_recurrence_in(in_fuzzed_source(regression_, fixed_), wide_.seeds / 4, wide_.events / 2);
+  }
+
+  bool takes_recurrence_in(const RunFamily& family, std::uint64_t seeds,
+                           std::uint64_t events = UINT64_MAX) {
+    if (!family) return false;
+    SearchTally tally = search_in(family, seeds, 1, events);
+    if (tally.recurrences == 0) return false;
+    if (!is_recurrence(regression_, failing_run_of(regression_, family, *tally.failing)))
       tally.other_failures += std::exchange(tally.recurrences, 0);
-    take_search(drawn, tally);
+    take_search(family, tally);
+    return true;
   }
 
   const Scenario& regression_;

@@ -293,6 +293,22 @@ RunFamily with_properties(const RunFamily& family, const std::vector<std::string
   };
 }
 
+RunFamily in_fuzzed_source(const Scenario& regression, const std::vector<std::string>& fixed) {
+  std::optional<Scenario> source = fuzzed_scenario(regression, fixed);
+  if (!source) return nullptr;
+  return [source = std::move(*source)](const Scenario& kept, std::uint64_t k) {
+    const Scenario original = in_original(kept, 0);
+    Scenario run = source;
+    run.drawn.reset();
+    run.expect = {};
+    run.seeds = {k, k};
+    run.name = original.name;
+    run.known_failures = original.known_failures;
+    run.guards = original.guards;
+    return run;
+  };
+}
+
 RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
                        const std::vector<std::string>& fixed) {
   const std::optional<Scenario> fuzzed = fuzzed_scenario(regression, fixed);

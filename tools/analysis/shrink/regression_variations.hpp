@@ -63,4 +63,8 @@ RunFamily with_properties(const RunFamily& family, const std::vector<std::string
 RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
                        const std::vector<std::string>& fixed);
 
+/// Likewise, for the seeds of the scenario that `sim fuzz` was given, with its own faults and
+/// length. REQUIRES: `guards->original` is set and runs external programs.
+RunFamily in_fuzzed_source(const Scenario& regression, const std::vector<std::string>& fixed);
+
 }  // namespace ordeal::tools

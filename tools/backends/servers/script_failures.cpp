@@ -241,8 +241,9 @@ void request_target_names(sim::process::Command& command) {
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
   for (const auto& [name, step] : steps) {
     const auto is_same = [&](const ExitCause& each) {
-      return (!step.site.empty() && each.site == step.site) ||
-             (each.suffix == step.exit.suffix && each.site == step.exit.site);
+      return std::ranges::any_of(std::array{&step.exit, &step.message}, [&](const ExitCause* own) {
+        return !own->suffix.empty() && each.suffix == own->suffix && each.site == own->site;
+      });
     };
     if (std::ranges::none_of(causes, is_same)) causes.push_back(step.exit);
   }

@@ -66,13 +66,12 @@ void request_target_names(sim::process::Command& command);
 struct FailedStep {
   sim::process::ExitStatus status;
   ExitCause exit;
-  std::string site =
-      {};  ///< That of the assertion or traceback with which its output ends, if any.
+  ExitCause message = {};  ///< The cause that the end of its output gives, if any.
 };
 /// By a name such as "SIGSEGV of test_money".
 using FailedSteps = std::map<std::string, FailedStep>;
 
-/// Appends the causes of `steps`, unless `causes` has them or their sites already.
+/// Appends the causes of `steps`, unless `causes` has them or their messages already.
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
 
 struct Recipe {

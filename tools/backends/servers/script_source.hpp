@@ -49,6 +49,12 @@ class ScriptSource {
   bool discards_status_of_jobs() const;
   /// Returns true if a failure of `step` leads straight to an exit, as in `step || exit 1`.
   bool exits_after(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if a failure of `step` directly decides the exit code: by exits_after(), by
+  /// `set -e`, as the last statement, or through the variable of `exit`.
+  bool exits_with(const sim::process::ExecutedProgram& step) const;
+  /// Returns the line of `output` with which the script has announced its own exit, as in
+  /// `echo "data was lost"; exit 1`. Neither a summary nor a line beside `not ok` counts.
+  std::optional<std::string> exit_message(const std::string& output) const;
   /// Returns how often the script may print `line`, a `FAIL:` line or a line `not ok`, and rightly
   /// succeed. That is SIZE_MAX if it expects the failure, or retries the check and fails when it
   /// gives up. Returns nothing if it has no such message, and has thus only passed the line on.

@@ -274,6 +274,43 @@ std::optional<std::size_t> ScriptSource::tolerance_of(const std::string& line) c
   return Recovery(*this, line).tolerance();
 }
 
+bool ScriptSource::exits_with(const sim::process::ExecutedProgram& step) const {
+  const std::vector<std::size_t> calls = mentions_of(step);
+  const auto ends = [&](std::size_t i) {
+    const Statement& own = statements_[i];
+    const auto reads_record = [&](const Statement& each) {
+      return each.text.starts_with("exit") &&
+             has_word(each.text, updated_variable(statements_[i + 1].text));
+    };
+    if (own.connector == "||" && i + 1 < statements_.size())
+      return statements_[i + 1].is_silent && !updated_variable(statements_[i + 1].text).empty() &&
+             std::ranges::any_of(statements_, reads_record);
+    return own.keyword.empty() && own.connector.empty() && own.function.empty() &&
+           !loses_status(i, step) && (i + 1 == statements_.size() || stops_at_errors());
+  };
+  return (!calls.empty() && std::ranges::all_of(calls, ends)) || exits_after(step);
+}
+
+std::optional<std::string> ScriptSource::exit_message(const std::string& output) const {
+  static const LogPattern message("^(echo|printf)( +-[en]+| +>&2)* +f?[\"']([^\"'$%{\\\\]{4,})"),
+      summary("^#|[Ff]ail|FAIL|[Tt]ests|[Cc]hecks|not ok");
+  for (std::size_t i = 1; i < statements_.size(); ++i) {
+    const Statement &own = statements_[i - 1], &next = statements_[i];
+    const auto is_report = [&](const Statement& each) {
+      return each.condition == own.condition && each.text.contains("not ok");
+    };
+    const std::vector<std::string> parts = message.groups(own.text);
+    if (parts.empty() || !own.condition || next.condition != own.condition || next.begins_branch ||
+        !recovery_patterns().failed_ending.match(next.text) ||
+        std::ranges::any_of(statements_, is_report))
+      continue;
+    for (const std::string& line : split_at(output, '\n')) {
+      if (line.starts_with(parts[3]) && !summary.match(line)) return line;
+    }
+  }
+  return std::nullopt;
+}
+
 bool ScriptSource::searches_for(const std::string& line) const {
   Words words = words_in(line);
   std::erase_if(words, [](const auto& word) { return word.size() < 4 || word.contains("FAIL"); });

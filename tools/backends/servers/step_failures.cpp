@@ -25,10 +25,10 @@ void append_tail(std::string& text, std::string_view bytes) {
 }
 
 FailedStep step_named(const std::string& cause, ExitStatus status, const std::string& output) {
-  const bool may_have_site = status.signal == 0 || status.signal == SIGABRT;
+  const bool may_have_message = status.signal == 0 || status.signal == SIGABRT;
   return {status,
           {cause, "", " after the " + cause},
-          may_have_site ? exit_cause(ExitStatus{1}, output).site : ""};
+          may_have_message ? exit_cause(ExitStatus{1}, output, {}, true) : ExitCause()};
 }
 
 // A folder such as "tests" may give the name.

@@ -65,9 +65,10 @@ class TestRunner final : public DeploymentPhase {
   };
   // The steps that have used the network, if none of them is known to be a test.
   struct Probes {
-    std::set<int> processes;  // Including their ancestors.
-    std::string output;       // Written by `processes`.
-    std::size_t output_size;  // The size of the command's output at the last network use.
+    std::set<int> processes;      // Including their ancestors.
+    std::string output;           // Written by `processes`.
+    std::size_t output_size;      // The size of the command's output at the last network use.
+    bool has_later_step = false;  // A program other than a utility has begun since.
     // The first connection to a copy of a server on the tests' own node.
     std::optional<sim::Time> copy_used_at = {};
     // The request_name() of the steps that have used that copy, and of those that have used another

@@ -43,11 +43,11 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
     if (!has_test_contact_) probing_command_ = test.name;
     return;
   }
-  has_test_contact_ |= !probes || execution.is_truncated || test.node != &runner() ||
-                       has_no_server || contacts_.shares_volume(test.node->id()) ||
-                       (output.cases.empty() && events.empty() && !has_tested_copy) ||
-                       has_results(probes->output) ||
-                       has_results(execution.output.substr(0, probes->output_size));
+  has_test_contact_ |=
+      !probes || execution.is_truncated || test.node != &runner() || has_no_server ||
+      contacts_.shares_volume(test.node->id()) ||
+      ((output.cases.empty() || !probes->has_later_step) && events.empty() && !has_tested_copy) ||
+      has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
   probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
 }
 

@@ -6,6 +6,7 @@
 #include "tools/backends/servers/runner_plugins.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_runner.hpp"
+#include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -162,6 +163,7 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
         process, running_process(*host, process).name.starts_with("python"));
     if (!probes) return;
     probes->output_size = execution.output.size();
+    probes->has_later_step = false;
     if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)
       return probes.reset();
     while (process != 0 && probes->processes.insert(process).second) {
@@ -179,6 +181,10 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
         .insert(request_name({step.name, step.arguments}));
     if (is_copy && !probes->copy_used_at) probes->copy_used_at = world_.now();
   };
+  prepend(command.on_program_start, [&probes](const auto& program, int, int) {
+    if (probes)
+      probes->has_later_step |= !is_shell_utility(program.name) || runs_scripts(program.name);
+  });
   const auto add_output = [&probes](std::string_view bytes, int process) {
     if (probes && probes->processes.contains(process)) append_output(probes->output, bytes);
   };

@@ -26,18 +26,6 @@ bool is_lost_worker(const ChildExit& child, const std::string& events) {
          (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
 
-// Returns true if `line` names one of `tests`, or is a runner's summary of its failures.
-bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
-  static const LogPattern summary(
-      "^FAIL(ED)?($|\t| \\()|^ *FAIL +[^ ]+$|^=+ FAILURES|^Failures:|^Failed examples|<failure|"
-      "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail($|[^a-z]|ed|ure|ing)|"
-      "[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
-  return summary.match(line) || std::ranges::any_of(tests, [&](const ReportedTest& test) {
-           const std::size_t file_end = test.name.rfind("::");
-           return has_word(line, test.name.substr(file_end == line.npos ? 0 : file_end + 2));
-         });
-}
-
 }  // namespace
 
 TestSteps::TestSteps(Reader read, FileReader read_file,
@@ -102,18 +90,6 @@ bool TestSteps::are_known(const std::vector<ExitCause>& causes) const {
   return std::ranges::all_of(causes, [this](auto& exit) {
     return is_known_({"", exit.cause, exit.site});
   });
-}
-
-// A shell script that prints TAP itself may have further checks, which its tests do not explain.
-void TestSteps::note_checks_beside_tap(Process& process) const {
-  if (masked_status_ || !process.output.contains("not ok") || !process.output.contains("FAIL") ||
-      !is_shell_utility(process.program.name) || !runs_scripts(process.program.name))
-    return;
-  const std::vector<ReportedTest> tests = read_(process.output, {}).failed;
-  for (const std::string& line : split_at(process.output, '\n')) {
-    if (!tests.empty() && is_failed_check(line) && !is_about_failures(line, tests))
-      process.final_causes.append_range(printed_failures(line));
-  }
 }
 
 // Returns true if `text` reports only known failures, or is an excerpt of such a report.

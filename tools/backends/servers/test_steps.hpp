@@ -157,6 +157,7 @@ class TestSteps {
     std::string output;
   };
 
+  static bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests);
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
   void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);
@@ -174,7 +175,7 @@ class TestSteps {
   std::optional<int> mask_recipe(const Recipe& recipe, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> end_masked_run(const sim::process::ChildExit& child, const Process& process);
-  void note_checks_beside_tap(Process& process) const;
+  void note_checks_beside_tap(Process& process, sim::process::ExitStatus status) const;
   void pass_on_final_causes(const sim::process::ChildExit& child, Process& process);
   void add_masked_run(const TestOutput& own, const Process& process,
                       sim::process::ExitStatus status);

@@ -77,11 +77,44 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   Process& process = processes_[first_process_];
   process.run = std::move(run);
   if (!status.is_success() && failed_check_count_ != 0) note_unmarked_failure(process, status);
-  if (!status.is_success()) note_checks_beside_tap(process);
+  if (!status.is_success()) note_checks_beside_tap(process, status);
   if (process.run.is_masked) {
     end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
   } else if (!masked_status_ || !(status.is_success() || runs_steps(command_.name))) {
     note_fail_fast(command_, process);
+  }
+}
+
+// Returns true if `line` names one of `tests`, or is a runner's summary of its failures.
+bool TestSteps::is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
+  static const LogPattern summary(
+      "^FAIL(ED)?($|\t| \\()|^ *FAIL +[^ ]+$|^=+ FAILURES|^Failures:|^Failed examples|<failure|"
+      "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail($|[^a-z]|ed|ure|ing)|"
+      "[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
+  return summary.match(line) || std::ranges::any_of(tests, [&](const ReportedTest& test) {
+           const std::size_t file_end = test.name.rfind("::");
+           return has_word(line, test.name.substr(file_end == line.npos ? 0 : file_end + 2));
+         });
+}
+
+// A script that prints TAP itself may have further checks, which its tests do not explain.
+void TestSteps::note_checks_beside_tap(Process& process, ExitStatus status) const {
+  if (masked_status_ || process.run.has_begun || !process.output.contains("not ok") ||
+      !runs_scripts(process.program.name))
+    return;
+  const std::vector<ReportedTest> tests = read_(process.output, {}).failed;
+  if (tests.empty()) return;
+  for (const std::string& line : split_at(process.output, '\n')) {
+    if (is_failed_check(line) && !is_about_failures(line, tests))
+      process.final_causes.append_range(printed_failures(line));
+  }
+  const ScriptSource source(process.program, process.paths_read, read_file_);
+  const auto ends_script = [&](const auto& each) { return source.exits_with(each.second.program); };
+  if (const std::optional<std::string> message = source.exit_message(process.output)) {
+    process.final_causes.push_back(exit_cause(status, *message, {}, true));
+  } else if (is_shell_utility(process.program.name) &&
+             std::ranges::any_of(process.silent_failures, ends_script)) {
+    process.final_causes.push_back(exit_cause(status, ""));
   }
 }
 
@@ -222,7 +255,7 @@ void TestSteps::pass_on_final_causes(const ChildExit& child, Process& process) {
   const std::string text = process.output + process.redirected_output;
   if (is_test_program && read_(text, {}).failed.empty())
     process.final_causes = script_failures(child.status, text, false);
-  note_checks_beside_tap(process);
+  note_checks_beside_tap(process, child.status);
   std::ranges::copy(process.final_causes,
                     std::back_inserter(processes_[child.parent].final_causes));
 }
