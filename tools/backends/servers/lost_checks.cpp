@@ -14,19 +14,22 @@ constexpr const char* kFailedTest = "not ok";
 
 }  // namespace
 
-void LostChecks::on_output(std::string_view bytes, int process) {
-  static const LogPattern harmless("FAIL(ED)?: *(0|\\[]|[Nn]one)($|[ ,])|\\((as )?expected\\)$");
+void LostChecks::on_output(std::string_view bytes, int process, bool is_visible) {
+  static const LogPattern harmless(
+      "FAIL(ED)?: *(0|\\[]|[Nn]one)($|,| +([A-Za-z]+:|[(/|]|of |tests|checks))|\\((as "
+      ")?expected\\)$");
   if (!bytes.contains("FAIL") && !bytes.contains(kFailedTest)) return;
   const int owner = programs_.owner_of(process);
   for (const std::string& line : split_at(bytes, '\n')) {
     if (owner != 0 &&
         (line.starts_with(kFailedTest) || (is_failed_check(line) && !harmless.match(line))))
-      add_line(line, owner);
+      add_line(line, owner, is_visible);
   }
 }
 
-// A program that prints the line of another has only copied it.
-void LostChecks::add_line(const std::string& line, int owner) {
+// A program that prints the line of another has only copied it. A script that searches the
+// redirected line of its step expects it.
+void LostChecks::add_line(const std::string& line, int owner, bool is_visible) {
   constexpr std::size_t kChecksMax = 32;  // Each takes a search of the source.
   const std::string name =
       line.starts_with(kFailedTest) ? line : printed_failures(line).front().cause;
@@ -35,7 +38,10 @@ void LostChecks::add_line(const std::string& line, int owner) {
     if (checks.size() == kChecksMax) return;
     const std::string program = step_name(programs_.find(owner)->program);
     const bool is_first = first_printers_.try_emplace(name, program).first->second == program;
-    checks[name].tolerance = is_first ? tolerance_of(line, owner) : std::nullopt;
+    const CommandPrograms::Process* caller = programs_.find(programs_.find(owner)->parent);
+    const bool is_expected =
+        !is_visible && caller != nullptr && programs_.source_of(*caller).searches_for(line);
+    checks[name].tolerance = is_first && !is_expected ? tolerance_of(line, owner) : std::nullopt;
   }
   ++checks[name].count;
 }
@@ -43,10 +49,8 @@ void LostChecks::add_line(const std::string& line, int owner) {
 // A program without such a message in its own text shows data, such as the response of a server.
 std::optional<std::size_t> LostChecks::tolerance_of(const std::string& line, int owner) {
   static const LogPattern retries(
-      "[Rr]etrying|will retry|[Tt]rying again|[Aa]ttempt [0-9]+ ?(/|of)");
+      "[Rr]etrying|will retry|retry [0-9]|[Tt]rying again|[Aa]ttempt [0-9]+ ?(/|of)");
   const CommandPrograms::Process& printer = *programs_.find(owner);
-  const CommandPrograms::Process* caller = programs_.find(printer.parent);
-  if (caller != nullptr && programs_.source_of(*caller).searches_for(line)) return std::nullopt;
   if (runs_scripts(printer.program.name)) {
     std::optional<ScriptSource>& source = printers_[owner].source;
     if (!source) source = programs_.source_of(printer);

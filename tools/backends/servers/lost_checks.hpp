@@ -19,7 +19,7 @@ class LostChecks {
   explicit LostChecks(const CommandPrograms& programs) : programs_(programs) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_output(std::string_view bytes, int process);
+  void on_output(std::string_view bytes, int process, bool is_visible);
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns the causes of the lost `FAIL:` lines, even redirected ones.
@@ -39,7 +39,7 @@ class LostChecks {
     std::map<std::string, Check> checks;  // By the cause of a `FAIL:` line, or by a line of TAP.
   };
 
-  void add_line(const std::string& line, int owner);
+  void add_line(const std::string& line, int owner, bool is_visible);
   std::optional<std::size_t> tolerance_of(const std::string& line, int owner);
 
   const CommandPrograms& programs_;

@@ -16,12 +16,11 @@ constexpr std::size_t kErrorsMax = 64;
 
 bool is_tolerated(const std::string& line) {
   static const LogPattern transient(
-      "connection ?(refused|reset|closed|aborted|error)|(not|n't|to) "
-      "connect|econn|broken.?pipe|epipe|"
-      "timed out|timeouterror|unreachable|unavailable|urlerror|socket hang|fetch failed|starting "
-      "up|"
-      "retrying|will retry|attempt [0-9]|ignoring|continuing");
-  return transient.match(lower_case(line)) && !line.contains("Assertion");
+      "connect(ion)? ?(refused|reset|closed|aborted|error|fail)|(not|n't|to) connect|econn|epipe|"
+      "broken.?pipe|timed out|timeout|unreachable|unavailable|urlerror|socket hang|fetch failed|"
+      "starting up|retrying|will retry|retry in|attempt[ =#]+[0-9]|ignoring|continuing");
+  return transient.match(lower_case(line)) && !line.contains("Assertion") &&
+         !line.contains(" is wrong");
 }
 
 bool reports_success(const std::string& line) {

@@ -2,6 +2,7 @@
 // has printed a failed check.
 
 #include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <span>
 
@@ -88,8 +89,9 @@ class ScriptSource::Recovery {
   // Statement `index` prints the line, or calls a function that does, if its `check` has failed.
   // `can_fail` is true if that function has a status that shows the failure.
   void follow(std::size_t index, std::optional<std::size_t> check, bool can_fail) {
-    if (!visited_.insert(index).second) return;
-    for (const Loop& loop : loops_around(index)) {
+    if (!visited_.insert(index).second || std::ranges::contains(tolerances_, 0U)) return;
+    for (const Loop& loop : loops_) {
+      if (index < loop.begin || index >= loop.end) continue;
       if (const auto count = tolerance_in(loop, index, check >= loop.begin ? check : std::nullopt))
         return tolerances_.push_back(*count);
     }
@@ -106,8 +108,9 @@ class ScriptSource::Recovery {
       results_.insert(updated_variable(each.text));
     }
     for (const std::size_t call : most_similar(calls)) {
+      const std::string callee = callee_of(call);
       const auto helper_call = std::ranges::find_if(all_, [&](const Statement& each) {
-        return each.function == callee_of(call) && each.function != function &&
+        return each.function == callee && each.function != function &&
                (each.text.starts_with("\"$") || each.text.starts_with('$'));
       });  // As in `retry 3 check`.
       const std::size_t next =
@@ -134,10 +137,12 @@ class ScriptSource::Recovery {
              recovery_patterns().failed_ending.match(each.text);
     };
     return recovery_patterns().failed_ending.match(statement.text) ||
-           statuses_.contains(updated_variable(statement.text)) || std::ranges::any_of(all_, ends);
+           (statuses_.contains(updated_variable(statement.text)) &&
+            !statement.text.ends_with("=0")) ||
+           std::ranges::any_of(all_, ends);
   }
 
-  // A script may expect `call` to fail, or call the same function again if it does.
+  // A script may expect `call` to fail, or try again if it does.
   std::size_t tolerance_of_call(std::size_t call) {
     const Statement& own = all_[call];
     const bool is_negated = own.is_negated || recovery_patterns().negated_call.match(own.text);
@@ -150,7 +155,8 @@ class ScriptSource::Recovery {
       if (all_[i].condition != call) continue;
       if (source_.is_else(i) == is_negated) {
         if (all_[i].is_in_report || ends_in_failure(all_[i])) return SIZE_MAX;
-      } else if (callee_of(i) == callee_of(call)) {
+      } else if (callee_of(i) == callee_of(call) ||
+                 (all_[i].connector == "||" && fails_script(i))) {
         visited_.insert(i);
         const std::size_t later = fails_script(i) ? SIZE_MAX : tolerance_of_call(i);
         return later == SIZE_MAX ? later : later + 1;
@@ -159,8 +165,8 @@ class ScriptSource::Recovery {
     return 0;
   }
 
-  // Returns the innermost loop first.
-  std::vector<Loop> loops_around(std::size_t index) const {
+  // Returns each loop before those that contain it.
+  std::vector<Loop> find_loops() const {
     std::vector<Loop> loops, open;
     for (std::size_t i = 0; i < all_.size(); ++i) {
       const Statement& each = all_[i];
@@ -170,7 +176,7 @@ class ScriptSource::Recovery {
         open.push_back({i, i, i});
       } else if (!open.empty() && recovery_patterns().end_of_loop.match(each.text)) {
         open.back().end = i;
-        if (open.back().begin <= index && index < i) loops.push_back(open.back());
+        loops.push_back(open.back());
         open.pop_back();
       }
     }
@@ -178,15 +184,15 @@ class ScriptSource::Recovery {
   }
 
   // Returns the variables that hold the outcome of `check`.
-  Words results_of(const Loop& loop, std::optional<std::size_t> check) const {
+  Words results_of(const Loop& loop, std::size_t check) const {
     Words results = results_;
-    for (std::size_t i = loop.begin + 1; check && i < loop.end; ++i) {
+    for (std::size_t i = loop.begin + 1; i < loop.end; ++i) {
       const Statement& each = all_[i];
       const std::string name = updated_variable(each.text);
       const bool is_counter =
           each.text.contains('+') && has_word(each.text.substr(each.text.find('=') + 1), name);
-      if (each.condition == check || (i == *check + 1 && each.text.contains("$?")) ||
-          (!is_counter && has_word(all_[*check].text, name)))
+      if (each.condition == check || (i == check + 1 && each.text.contains("$?")) ||
+          (!is_counter && has_word(all_[check].text, name)))
         results.insert(name);
     }
     results.erase("");
@@ -197,7 +203,7 @@ class ScriptSource::Recovery {
   // the result is empty.
   std::optional<std::size_t> tolerance_in(const Loop& loop, std::size_t index,
                                           std::optional<std::size_t> check) const {
-    const Words results = results_of(loop, check);
+    const Words results = results_of(loop, check.value_or(index));
     bool has_limit = false, is_retry = false;
     for (std::size_t i = loop.begin; i < loop.end; ++i) {
       const Statement& each = all_[i];
@@ -218,43 +224,75 @@ class ScriptSource::Recovery {
     return fails_at_end(loop) ? SIZE_MAX : std::max<std::size_t>(attempts_of(loop), 1) - 1;
   }
 
-  // Returns true if the script fails when it gives up: within the loop, or just after it unless
-  // that depends on another check.
+  // Returns true if the script fails when it gives up: just after the loop, or depending on a
+  // variable of the loop.
   bool fails_at_end(const Loop& loop) const {
-    constexpr std::size_t kDistanceMax = 4;
     Words variables = results_;
-    for (std::size_t i = loop.begin; i < std::min(all_.size(), loop.end + kDistanceMax + 1); ++i) {
+    if (all_[loop.begin].text.starts_with("for "))
+      variables.insert(first_word(all_[loop.begin].text.substr(4)));
+    for (std::size_t i = loop.begin; i < loop.end; ++i)
+      variables.insert(updated_variable(all_[i].text));
+    variables.erase("");
+    constexpr std::size_t kDistanceMax = 4;
+    for (std::size_t i = loop.begin; i < all_.size(); ++i) {
       const Statement& each = all_[i];
       if (each.function != all_[loop.begin].function) break;
-      if (i < loop.end) variables.insert(updated_variable(each.text));
-      variables.erase("");
+      const bool is_conditional = each.condition >= loop.begin;
+      const bool reads_variable =
+          each.text.starts_with("exit $") || each.text.starts_with("return $");
       const bool is_tied =
-          !(each.condition > loop.end) || has_any_word(all_[*each.condition].text, variables);
-      const bool is_bare_test = i > loop.end && check_patterns().test.match(each.text) &&
-                                has_any_word(each.text, variables) && fails_script(i);
+          is_conditional
+              ? has_any_word(all_[*each.condition].text, variables) ||
+                    (i < loop.end && check_patterns().test.match(all_[*each.condition].text))
+          : reads_variable ? has_any_word(each.text, variables)
+                           : i <= loop.end + kDistanceMax;
+      const auto body = std::span(all_).subspan(loop.begin, loop.end - loop.begin);
+      const bool is_final_check =
+          i > loop.end &&
+          (check_patterns().test.match(each.text)
+               ? has_any_word(each.text, variables)
+               : !each.is_message() && std::ranges::contains(body, each.text, &Statement::text)) &&
+          fails_script(i);
       const std::vector<std::size_t> calls = recovery_patterns().failed_return.match(each.text)
                                                  ? callers_of(each.function)
                                                  : std::vector<std::size_t>();
       const bool fails_caller = !calls.empty() && std::ranges::all_of(calls, [this](auto call) {
         return fails_script(call);
       });
-      if (is_bare_test || (is_tied && (ends_in_failure(each) || fails_caller))) return true;
+      if (is_final_check || (is_tied && (ends_in_failure(each) || fails_caller))) return true;
     }
     return false;
+  }
+
+  // Returns the number in a literal, in the definition of a variable, or in the first call of
+  // `function` if `name` stands for its parameter. Returns 0 if there is none.
+  std::size_t value_of(const std::string& name, const std::string& function) const {
+    static const LogPattern number("(^|[ \"]|:-)([0-9]+)"), parameter("^\"?\\$\\{?[1-9]");
+    const auto definition = std::ranges::find_if(all_, [&](const Statement& each) {
+      return has_word(each.text, name) && each.text.contains(name + '=');
+    });
+    std::string value = name;
+    if (definition != all_.end())
+      value = definition->text.substr(definition->text.find(name + '=') + name.size() + 1);
+    if (const auto calls = callers_of(function); parameter.match(value) && !calls.empty())
+      value = all_[calls.front()].text;
+    const std::vector<std::string> parts = number.groups(value);
+    return parts.empty() ? 0 : std::strtoull(parts[2].c_str(), nullptr, 10);
   }
 
   // Returns 0 unless the source states the number.
   std::size_t attempts_of(const Loop& loop) const {
     static const LogPattern bound(
         "(seq( +1)?|\\{1\\.\\.|range|-l[te]|-ge|-eq|<=?) *\"?\\$?\\{?([A-Za-z_0-9]+)"),
-        list("^for [^ ]+ +in +([^$*({]+)$");
+        range("range +([A-Za-z_0-9]+)  +([A-Za-z_0-9]+)"), list("^for [^ ]+ +in +([^$*({]+)$");
     for (const Statement& each : std::span(all_).subspan(loop.begin, loop.end - loop.begin)) {
+      if (const auto parts = range.groups(each.text); !parts.empty())
+        return value_of(parts[2], each.function) -
+               std::min(value_of(parts[1], each.function), value_of(parts[2], each.function));
       if (const auto parts = bound.groups(each.text); !parts.empty()) {
-        const auto definition = std::ranges::find_if(
-            all_, [&](const Statement& other) { return other.text.starts_with(parts[3] + '='); });
-        const std::string value =
-            definition != all_.end() ? definition->text.substr(parts[3].size() + 1) : parts[3];
-        return std::strtoull(value.c_str(), nullptr, 10);
+        const bool is_parameter =
+            parts[0].contains('$') && parts[3].size() == 1 && std::isdigit(parts[3][0]) != 0;
+        return value_of((is_parameter ? "$" : "") + parts[3], each.function);
       }
       if (const auto words = list.match(each.text)) return split_at(*words, ' ').size();
     }
@@ -264,6 +302,7 @@ class ScriptSource::Recovery {
   const ScriptSource& source_;
   const std::vector<Statement>& all_;
   const std::string& line_;
+  const std::vector<Loop> loops_ = find_loops();
   const Words statuses_ = source_.status_variables();
   Words results_;  // The variables that the functions on the way have set.
   std::set<std::size_t> visited_;
@@ -278,13 +317,20 @@ bool ScriptSource::exits_with(const sim::process::ExecutedProgram& step) const {
   const std::vector<std::size_t> calls = mentions_of(step);
   const auto ends = [&](std::size_t i) {
     const Statement& own = statements_[i];
+    if (std::ranges::contains(statements_, first_word(own.text), &Statement::function))
+      return false;
+    const auto reports_record = [&](const Statement& each) {
+      return each.text.contains("not ok") && each.condition > i &&
+             has_word(statements_[*each.condition].text, updated_variable(statements_[i + 1].text));
+    };
     const auto reads_record = [&](const Statement& each) {
       return each.text.starts_with("exit") &&
              has_word(each.text, updated_variable(statements_[i + 1].text));
     };
     if (own.connector == "||" && i + 1 < statements_.size())
       return statements_[i + 1].is_silent && !updated_variable(statements_[i + 1].text).empty() &&
-             std::ranges::any_of(statements_, reads_record);
+             std::ranges::any_of(statements_, reads_record) &&
+             std::ranges::none_of(statements_, reports_record);
     return own.keyword.empty() && own.connector.empty() && own.function.empty() &&
            !loses_status(i, step) && (i + 1 == statements_.size() || stops_at_errors());
   };
@@ -297,7 +343,11 @@ std::optional<std::string> ScriptSource::exit_message(const std::string& output)
   for (std::size_t i = 1; i < statements_.size(); ++i) {
     const Statement &own = statements_[i - 1], &next = statements_[i];
     const auto is_report = [&](const Statement& each) {
-      return each.condition == own.condition && each.text.contains("not ok");
+      const bool records_test = each.condition || each.text.contains('+') ||
+                                each.text.ends_with("=1") || !each.function.empty();
+      return (each.condition == own.condition && each.text.contains("not ok")) ||
+             (records_test && !updated_variable(each.text).empty() &&
+              has_word(statements_[*own.condition].text, updated_variable(each.text)));
     };
     const std::vector<std::string> parts = message.groups(own.text);
     if (parts.empty() || !own.condition || next.condition != own.condition || next.begins_branch ||

@@ -211,7 +211,7 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
           std::bind_front(&CommandPrograms::on_file_read, &execution.programs));
   const auto add_output = [&execution](bool is_visible, std::string_view bytes, int process) {
     execution.failed_steps.on_output(bytes, process, is_visible);
-    execution.lost_checks.on_output(bytes, process);
+    execution.lost_checks.on_output(bytes, process, is_visible);
     if (execution.checks) execution.checks->on_output(bytes, process, is_visible);
   };
   prepend(command.on_redirected_output, std::bind_front(add_output, false));
