@@ -58,6 +58,7 @@ std::vector<std::string> CommandPrograms::own_texts(int process) const {
   std::vector<std::string> texts;
   for (ScriptEdit& each : script_texts(own.program, own.paths_read, read_file_))
     texts.push_back(std::move(each.original));
+  if (!texts.empty()) return texts;  // An interpreter may be installed anywhere.
   if (own.program.arguments.empty() || !own.program.arguments.front().contains('/')) return texts;
   const std::string executable =
       (std::filesystem::path(find_process_(process).folder) / own.program.arguments.front())

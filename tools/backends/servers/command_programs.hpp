@@ -44,7 +44,7 @@ class CommandPrograms {
   /// belongs to its script. Returns 0 if there is none.
   int owner_of(int process) const;
   ScriptSource source_of(const Process& process) const;
-  /// Returns the executable of `process` unless it is installed, and its script_texts().
+  /// Returns the script_texts() of `process`, or else its executable unless that is installed.
   /// REQUIRES: find() accepts `process`.
   std::vector<std::string> own_texts(int process) const;
 
