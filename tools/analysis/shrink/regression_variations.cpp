@@ -191,6 +191,15 @@ Scenario in_unvaried_original(const Scenario& regression, std::uint64_t k) {
   return reseeded(std::move(original), k);
 }
 
+// Returns `run` with the name, the known failures and the guard of the original scenario.
+Scenario with_guard_of(const Scenario& regression, Scenario run) {
+  const Scenario original = in_original(regression, 0);
+  run.name = original.name;
+  run.known_failures = original.known_failures;
+  run.guards = original.guards;
+  return run;
+}
+
 }  // namespace
 
 Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
@@ -297,15 +306,11 @@ RunFamily in_fuzzed_source(const Scenario& regression, const std::vector<std::st
   std::optional<Scenario> source = fuzzed_scenario(regression, fixed);
   if (!source) return nullptr;
   return [source = std::move(*source)](const Scenario& kept, std::uint64_t k) {
-    const Scenario original = in_original(kept, 0);
     Scenario run = source;
     run.drawn.reset();
     run.expect = {};
     run.seeds = {k, k};
-    run.name = original.name;
-    run.known_failures = original.known_failures;
-    run.guards = original.guards;
-    return run;
+    return with_guard_of(kept, std::move(run));
   };
 }
 
@@ -315,13 +320,9 @@ RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string
   const std::shared_ptr<const Fuzzer> fuzzer = fuzzed ? fuzzer_like(*fuzzed, fixed) : nullptr;
   if (!fuzzer) return nullptr;
   return [fuzzer, properties](const Scenario& kept, std::uint64_t k) {
-    const Scenario original = in_original(kept, 0);
     Scenario drawn = drawn_scenario(*fuzzer, k);
     select_checks(kept, properties, drawn);
-    drawn.name = original.name;
-    drawn.known_failures = original.known_failures;
-    drawn.guards = original.guards;
-    return drawn;
+    return with_guard_of(kept, std::move(drawn));
   };
 }
 

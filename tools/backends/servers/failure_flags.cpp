@@ -186,18 +186,20 @@ std::optional<std::string> silent_check_of(const std::vector<Branch>& branches,
 
 FailureFlags find_failure_flags(std::vector<ScriptEdit> texts,
                                 const std::set<std::string>& known_lines) {
+  if (known_lines.empty()) return {};
   std::vector<Branch> branches;
   for (std::size_t i = 0; i < texts.size(); ++i) BranchSplitter(texts[i].original, i, branches);
   Words flags;
   for (const Branch& branch : branches | std::views::reverse) {
     if (!prints_any_of(branch, known_lines)) continue;
     for (const Statement& each : branch.statements | std::views::reverse) {
-      if (flag_patterns().addition.match(each.text) && !each.text.contains("FAIL"))
-        texts[branch.part].edited.replace(each.begin, each.text.size(), "0");
-      const std::optional<Update> update = update_of(each);
-      if (!update || flag_patterns().addition.match(each.text) ||
-          check_patterns().count.match(update->variable))
+      if (flag_patterns().addition.match(each.text)) {
+        if (!each.text.contains("FAIL"))
+          texts[branch.part].edited.replace(each.begin, each.text.size(), "0");
         continue;
+      }
+      const std::optional<Update> update = update_of(each);
+      if (!update || check_patterns().count.match(update->variable)) continue;
       flags.insert(update->variable);
       texts[branch.part].edited.replace(update->begin, update->size, "0");
     }

@@ -69,21 +69,15 @@ std::vector<std::string> tracebacks_in(const Lines& lines) {
   return tracebacks;
 }
 
-void add_causes(std::vector<ExitCause>& causes, const std::vector<ExitCause>& others) {
-  for (const ExitCause& other : others) {
-    const auto is_same = [&](const ExitCause& each) {
-      return each.cause == other.cause && each.site == other.site;
-    };
-    if (std::ranges::none_of(causes, is_same)) causes.push_back(other);
-  }
-}
-
 std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
                                     sim::process::ExitStatus status) {
   std::vector<ExitCause> causes;
   for (const std::string& error : std::span(errors).last(std::min(errors.size(), kErrorsMax))) {
-    if (const ExitCause cause = exit_cause(status, error, {}, true); !cause.suffix.empty())
-      add_causes(causes, {cause});
+    const ExitCause cause = exit_cause(status, error, {}, true);
+    const auto is_same = [&](const ExitCause& each) {
+      return each.cause == cause.cause && each.site == cause.site;
+    };
+    if (!cause.suffix.empty() && std::ranges::none_of(causes, is_same)) causes.push_back(cause);
   }
   if (causes.size() == 1) causes.clear();
   return causes;

@@ -98,13 +98,6 @@ std::string request_name(const ExecutedProgram& program) {
   return step_name(program);
 }
 
-bool is_named_like_test(const ExecutedProgram& program) {
-  static const LogPattern test(
-      "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
-      probe("^wait[^ ]*|(health|ready|readiness)[-_]?check|check[-_]?(health|ready)");
-  return test.match(probe.replace_all(step_name(program), "")).has_value();
-}
-
 ScriptSource::ScriptSource(const ExecutedProgram& interpreter,
                            const std::set<std::string>& paths_read, const FileReader& read_file)
     : environment_(interpreter.environment) {

@@ -19,9 +19,6 @@ namespace ordeal::tools {
 std::string step_name(const sim::process::ExecutedProgram& program);
 /// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port.
 std::string request_name(const sim::process::ExecutedProgram& program);
-/// Returns true if that name begins with one such as "test_money" or "smoke.sh", but not with that
-/// of a health check.
-bool is_named_like_test(const sim::process::ExecutedProgram& program);
 
 class ScriptSource {
  public:

@@ -234,6 +234,7 @@ class ScriptSource::Recovery {
       variables.insert(updated_variable(all_[i].text));
     variables.erase("");
     constexpr std::size_t kDistanceMax = 4;
+    const auto body = std::span(all_).subspan(loop.begin, loop.end - loop.begin);
     for (std::size_t i = loop.begin; i < all_.size(); ++i) {
       const Statement& each = all_[i];
       if (each.function != all_[loop.begin].function) break;
@@ -246,7 +247,6 @@ class ScriptSource::Recovery {
                     (i < loop.end && check_patterns().test.match(all_[*each.condition].text))
           : reads_variable ? has_any_word(each.text, variables)
                            : i <= loop.end + kDistanceMax;
-      const auto body = std::span(all_).subspan(loop.begin, loop.end - loop.begin);
       const bool is_final_check =
           i > loop.end &&
           (check_patterns().test.match(each.text)
@@ -286,9 +286,10 @@ class ScriptSource::Recovery {
         "(seq( +1)?|\\{1\\.\\.|range|-l[te]|-ge|-eq|<=?) *\"?\\$?\\{?([A-Za-z_0-9]+)"),
         range("range +([A-Za-z_0-9]+)  +([A-Za-z_0-9]+)"), list("^for [^ ]+ +in +([^$*({]+)$");
     for (const Statement& each : std::span(all_).subspan(loop.begin, loop.end - loop.begin)) {
-      if (const auto parts = range.groups(each.text); !parts.empty())
-        return value_of(parts[2], each.function) -
-               std::min(value_of(parts[1], each.function), value_of(parts[2], each.function));
+      if (const auto parts = range.groups(each.text); !parts.empty()) {
+        const std::size_t end = value_of(parts[2], each.function);
+        return end - std::min(value_of(parts[1], each.function), end);
+      }
       if (const auto parts = bound.groups(each.text); !parts.empty()) {
         const bool is_parameter =
             parts[0].contains('$') && parts[3].size() == 1 && std::isdigit(parts[3][0]) != 0;

@@ -31,7 +31,7 @@ class StateBaseline {
   sim::Node& node_;
   // Shared with the command's fiber.
   const std::shared_ptr<StateReading> initial_ = std::make_shared<StateReading>();
-  sim::Duration duration_{};  // Of the reading, once it has ended.
+  sim::Duration duration_{};  // The run time of the state command. Zero until it has exited.
 };
 
 }  // namespace ordeal::tools

@@ -47,6 +47,13 @@ sim::process::RunningProcess running_process(sim::process::Host& host, int proce
   return host.find_process(process).value_or(sim::process::RunningProcess{});
 }
 
+bool is_named_like_test(const sim::process::ExecutedProgram& program) {
+  static const LogPattern test(
+      "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
+      probe("^wait[^ ]*|(health|ready|readiness)[-_]?check|check[-_]?(health|ready)");
+  return test.match(probe.replace_all(step_name(program), "")).has_value();
+}
+
 }  // namespace
 
 std::function<sim::process::RunningProcess(int)> TestRunner::process_finder(const Test& test) {
