@@ -63,6 +63,7 @@ struct Failure {
   std::vector<std::string> stack;  ///< `backtrace` with function names and source locations.
   std::string location;            ///< In the code under test, e.g. "log.c:120"; may be empty.
   std::string function;            ///< The function at `location`; may be empty.
+  std::string caller;              ///< The location of the call of `function`; may be empty.
   std::string output;  ///< The last output of the crashing code, or a sanitizer's report.
 
   /// Returns the code, the message and the details.

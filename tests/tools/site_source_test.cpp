@@ -26,7 +26,7 @@ TEST_CASE("a site follows its code through insertions and formatting") {
   CHECK(site_after_edit("db.c:2", code, "b(\n  1,\n  \"x\",\n);\n") == "db.c:1");
   CHECK(site_after_edit("db.c:1 from db.c:2", code, "\nb(1, 'x');\n\na(1);\n") ==
         "db.c:4 from db.c:2");
-  CHECK(site_after_edit(without_column("db.c:1:7"), code, "\na(1);\n") == "db.c:2:*");
+  CHECK(site_after_edit(without_columns("db.c:1:7"), code, "\na(1);\n") == "db.c:2:*");
   CHECK(site_after_edit("db.c:1:7", code, "\na(1);\n") == "db.c:2:7");
   CHECK(site_after_edit("db.c:1", "f(5'000);\n", "\nf(5'000);  // don't\n") == "db.c:2");
   CHECK(site_after_edit("db.c:1 [a.b:7]", code, "\na(1);\n") == "db.c:2 [a.b:7]");

@@ -77,7 +77,9 @@ std::optional<std::string> doubt_about_known_failures(const Scenario& regression
 
 bool has_ambiguous_key(const RegressionGuard& guards) {
   return std::ranges::any_of(guards.others, [&](const FailurePattern& other) {
-    return matches_any_site(other, guards.breaks.literal_key());
+    const bool is_other_caller = other.site != without_caller(other.site) &&
+                                 without_caller(other.site) == without_caller(guards.site);
+    return !is_other_caller && matches_any_site(other, guards.breaks.literal_key());
   });
 }
 

@@ -284,9 +284,12 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   // saved run lacks.
   const auto is_own = [&](const KnownFailure* known) {
     const RegressionGuard& guards = *regression.guards;
+    const std::string& site = known->pattern.site;
+    const bool has_caller = without_caller(guards.site) != guards.site;
     const bool is_same_site =
         known->pattern.source.empty() || guards.site_source.empty()
-            ? FailurePattern{.site = known->pattern.site}.matches({.site = guards.site})
+            ? FailurePattern{.site = has_caller ? site : without_caller(site)}.matches(
+                  {.site = guards.site})
             : is_same_source(known->pattern.source, guards.site_source);
     return is_same_site && (known->needs.empty() || has_fault_like(regression, known->needs));
   };

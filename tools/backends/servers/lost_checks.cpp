@@ -27,51 +27,65 @@ void LostChecks::on_output(std::string_view bytes, int process, bool is_visible)
   }
 }
 
-// A program that prints the line of another has only copied it. A script that searches the
-// redirected line of its step expects it.
+// A program that prints the line of another has only copied it.
 void LostChecks::add_line(const std::string& line, int owner, bool is_visible) {
-  constexpr std::size_t kChecksMax = 32;  // Each takes a search of the source.
   const std::string name =
       line.starts_with(kFailedTest) ? line : printed_failures(line).front().cause;
-  std::map<std::string, Check>& checks = printers_[owner].checks;
-  if (!checks.contains(name)) {
-    if (checks.size() == kChecksMax) return;
-    const std::string program = step_name(programs_.find(owner)->program);
-    const bool is_first = first_printers_.try_emplace(name, program).first->second == program;
-    const CommandPrograms::Process* caller = programs_.find(programs_.find(owner)->parent);
-    const bool is_expected =
-        !is_visible && caller != nullptr && programs_.source_of(*caller).searches_for(line);
-    checks[name].tolerance = is_first && !is_expected ? tolerance_of(line, owner) : std::nullopt;
-  }
-  ++checks[name].count;
+  const auto [entry, is_new] = printers_[owner].try_emplace(name);
+  ++entry->second.count;
+  if (!is_new) return;
+  const std::string program = step_name(programs_.find(owner)->program);
+  if (first_printers_.try_emplace(name, program).first->second == program &&
+      (is_visible || !is_expected(line, owner)))
+    entry->second.tolerance = tolerance_of(line, owner);
+}
+
+// A script may load further files while it runs.
+const LostChecks::Code& LostChecks::code_of(int owner) {
+  const CommandPrograms::Process& process = *programs_.find(owner);
+  const auto found = codes_.find(owner);
+  if (found != codes_.end() && found->second.paths_read == process.paths_read &&
+      found->second.arguments == process.program.arguments)
+    return found->second;
+  Code code{process.program.arguments, process.paths_read, programs_.source_of(process), {}};
+  code.texts = runs_scripts(process.program.name) ? std::vector{code.source.text()}
+                                                  : programs_.own_texts(owner);
+  return codes_.insert_or_assign(owner, std::move(code)).first->second;
+}
+
+// A script expects the redirected line of its step if it checks for a part of that line. The step
+// may also print the name of its check after a success, so such a part does not count.
+bool LostChecks::is_expected(const std::string& line, int owner) {
+  const int caller = programs_.find(owner)->parent;
+  if (programs_.find(caller) == nullptr) return false;
+  const Code& step = code_of(owner);
+  return std::ranges::any_of(code_of(caller).source.checked_parts_of(line), [&](const auto& part) {
+    const std::string text = joined(step.texts, "\n") + '\n' + joined(step.arguments, "\n");
+    return part.contains("FAIL") || !has_other_message(text, part);
+  });
 }
 
 // A program without such a message in its own text shows data, such as the response of a server.
 std::optional<std::size_t> LostChecks::tolerance_of(const std::string& line, int owner) {
   static const LogPattern retries(
       "[Rr]etrying|will retry|retry [0-9]|[Tt]rying again|[Aa]ttempt [0-9]+ ?(/|of)");
-  const CommandPrograms::Process& printer = *programs_.find(owner);
-  if (runs_scripts(printer.program.name)) {
-    std::optional<ScriptSource>& source = printers_[owner].source;
-    if (!source) source = programs_.source_of(printer);
-    return source->tolerance_of(line);
-  }
+  const Code& code = code_of(owner);
+  if (runs_scripts(programs_.find(owner)->program.name)) return code.source.tolerance_of(line);
   const auto may_print = [&](const std::string& text) { return has_failure_message(text, line); };
-  if (!is_failed_check(line) || std::ranges::none_of(programs_.own_texts(owner), may_print))
-    return std::nullopt;
+  if (!is_failed_check(line) || std::ranges::none_of(code.texts, may_print)) return std::nullopt;
   return retries.match(line) ? SIZE_MAX : 0;
 }
 
 // The status of a program that fails reports its lines; see RetriedSteps::lost_checks().
 void LostChecks::on_child_exit(const sim::process::ChildExit& child) {
   if (!child.status.is_success()) printers_.erase(child.id);
-  if (printers_.contains(child.id)) printers_.at(child.id).source.reset();
+  codes_.erase(child.id);
 }
 
 std::set<std::string> LostChecks::causes() const {
   std::set<std::string> causes;
-  for (const auto& [owner, printer] : printers_) {
-    for (const auto& [name, check] : printer.checks) {
+  for (const auto& [owner, checks] : printers_) {
+    for (const auto& [name, check] : checks) {
       if (check.is_lost() && !name.starts_with(kFailedTest)) causes.insert(name);
     }
   }
@@ -80,8 +94,8 @@ std::set<std::string> LostChecks::causes() const {
 
 std::string LostChecks::without_recovered_tests(std::string_view output) const {
   std::map<std::string, bool> is_recovered;
-  for (const auto& [owner, printer] : printers_) {
-    for (const auto& [name, check] : printer.checks) {
+  for (const auto& [owner, checks] : printers_) {
+    for (const auto& [name, check] : checks) {
       if (name.starts_with(kFailedTest) && check.tolerance)
         is_recovered.try_emplace(name, true).first->second &= !check.is_lost();
     }

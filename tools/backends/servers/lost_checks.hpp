@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/backends/servers/command_programs.hpp"
 
@@ -34,16 +35,23 @@ class LostChecks {
     std::optional<std::size_t> tolerance;  // See ScriptSource::tolerance_of().
     std::size_t count = 0;
   };
-  struct Printer {
-    std::optional<ScriptSource> source;
-    std::map<std::string, Check> checks;  // By the cause of a `FAIL:` line, or by a line of TAP.
+  // The code that a process runs, with the arguments and the files from which it was read.
+  struct Code {
+    std::vector<std::string> arguments;
+    std::set<std::string> paths_read;
+    ScriptSource source;
+    std::vector<std::string> texts;
   };
+  using Checks = std::map<std::string, Check>;  // By the cause of a `FAIL:` line, or a line of TAP.
 
   void add_line(const std::string& line, int owner, bool is_visible);
+  const Code& code_of(int owner);
+  bool is_expected(const std::string& line, int owner);
   std::optional<std::size_t> tolerance_of(const std::string& line, int owner);
 
   const CommandPrograms& programs_;
-  std::map<int, Printer> printers_;                    // By CommandPrograms::owner_of().
+  std::map<int, Checks> printers_;                     // By CommandPrograms::owner_of().
+  std::map<int, Code> codes_;                          // Likewise.
   std::map<std::string, std::string> first_printers_;  // The name of the program, by check.
 };
 

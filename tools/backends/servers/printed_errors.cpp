@@ -14,13 +14,26 @@ using Lines = std::vector<std::string>;
 
 constexpr std::size_t kErrorsMax = 64;
 
-bool is_tolerated(const std::string& line) {
-  static const LogPattern transient(
+// A check may be about a timeout or about availability, so these nouns alone show no error of the
+// network. Nor does a condition for which the program has waited in vain.
+bool is_transient(const std::string& line) {
+  static const LogPattern error(
       "connect(ion)? ?(refused|reset|closed|aborted|error|fail)|(not|n't|to) connect|econn|epipe|"
-      "broken.?pipe|timed out|timeout|unreachable|unavailable|urlerror|socket hang|fetch failed|"
-      "starting up|retrying|will retry|retry in|attempt[ =#]+[0-9]|ignoring|continuing");
-  return transient.match(lower_case(line)) && !line.contains("Assertion") &&
-         !line.contains(" is wrong");
+      "broken.?pipe|urlerror|socket hang|fetch failed|starting up|retrying|will retry|retry in|"
+      "attempt[ =#]+[0-9]|ignoring|continuing");
+  static const LogPattern silence(
+      "timed out|etimedout|unreachable|timeout ?(error|exception|exceeded|expired|of [0-9]|after)|"
+      "(: |\\(|due to |code = )(timeout|unavailable)|"
+      "(request|read|write|connect|connection|socket|operation|call|rpc|i/o|gateway|host|network|"
+      "server|service|database|db|peer|temporarily|[0-9])( (is|was))?[ ._]?(timeout|unavailable)");
+  static const LogPattern response(
+      "waiting for (an? |the )?(response|reply|connection|server|headers)"),
+      verdict(
+          "(^| )(expected|should|must|still|never|waiting for|did not|within|giving up|gave up) ");
+  const std::string text = lower_case(line);
+  return (error.match(text) ||
+          (silence.match(text) && !verdict.match(response.replace_all(text, "")))) &&
+         !line.contains("Assertion") && !line.contains(" is wrong");
 }
 
 bool reports_success(const std::string& line) {
@@ -59,7 +72,7 @@ std::vector<std::string> tracebacks_in(const Lines& lines) {
       const std::string& heading = lines[is_python ? end - 1 : i];
       if (heading.contains("CalledProcessError") && !tracebacks.empty()) {
         tracebacks.back() += text;  // That of the child process.
-      } else if (!is_tolerated(heading) && !heading.starts_with("Caused by")) {
+      } else if (!is_transient(heading) && !heading.starts_with("Caused by")) {
         tracebacks.push_back(causes + text);
       }
       causes.clear();
@@ -85,7 +98,8 @@ std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
 
 }  // namespace
 
-std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output) {
+std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output,
+                                      const LinePredicate& is_recorded) {
   static const std::array<LogPattern, 3> forms = {
       LogPattern("^([-0-9TZ:.,+ ]* )?\\[?(ERROR|[Ee]rror)[]:] *[A-Za-z]"),
       LogPattern("^[^ ]+:[0-9]+: .*([Cc]heck|CHECK|[Aa]ssert|ASSERT|[Ee]xpect).* fail"),
@@ -106,7 +120,8 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
   for (const LogPattern& form : forms) {
     Lines errors = lines;
     std::erase_if(errors, [&](const std::string& line) {
-      return !form.match(line) || reports_success(line) || is_tolerated(line);
+      return !form.match(line) || reports_success(line) ||
+             (is_transient(line) && !is_recorded(line));
     });
     if (std::vector<ExitCause> causes = causes_after(errors, status); !causes.empty())
       return causes;

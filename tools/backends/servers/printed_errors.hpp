@@ -2,6 +2,7 @@
 // Separates the failed checks of a test program that prints neither results nor `FAIL:` lines, but
 // an error message or a traceback for each. Its exit alone would have only the key of the last one.
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,10 +11,14 @@
 
 namespace ordeal::tools {
 
+using LinePredicate = std::function<bool(const std::string& line)>;
+
 /// Returns, for each error in the `output` of one program, the cause that an exit with `status`
 /// would have directly after it. Returns nothing unless there are different errors of one form.
-/// Errors of the network do not count, because programs log and tolerate them.
-std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output);
+/// Errors of the network do not count, because programs log and tolerate them, unless `is_recorded`
+/// shows that the program notes a failure after that line.
+std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output,
+                                      const LinePredicate& is_recorded);
 
 /// Returns true if a thread of Python has ended with a failed assertion, which does not fail its
 /// process.

@@ -21,10 +21,12 @@ struct RunnerEvent {
     begin,     ///< A run begins. Jest and Vitest report only their tests.
     dry,       ///< The run only pretends to run its tests.
     buffer,    ///< The run reports the tests of a file at its end.
-    imported,  ///< The tests have been imported. Only Python sends this and the next.
+    imported,  ///< The tests have been imported. Only Python sends this and the next two.
     disabled,  ///< A decorator or a mark skips the next test, which thus does not run at all.
-    abort,     ///< The run will end before its last test.
-    done,      ///< No further test will run. A hook may now end the process before `end`.
+    /// The source of the next test skips it for a reason that no request can have given.
+    independent,
+    abort,  ///< The run will end before its last test.
+    done,   ///< No further test will run. A hook may now end the process before `end`.
     end,
     crash,  ///< An uncaught error has followed a failed run, whose exit code hides it.
     /// Asks whether all failures are known. If so, the runner ends as if their tests had passed, so

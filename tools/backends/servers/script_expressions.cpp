@@ -48,6 +48,41 @@ bool has_failure_message(const std::string& text, const std::string& line) {
   return false;
 }
 
+bool has_other_message(const std::string& text, const std::string& part) {
+  static const LogPattern message("^[^#]*(echo|[Pp]rint|puts|log)"),
+      success("(^|[\"' [])(ok|OK|PASS|[Pp]ass|✓)[^\"']*[$%{]|\"(ok|OK|PASS)[:\"]");
+  constexpr std::string_view kDelimiters(";\n\0", 3);
+  const bool is_executable = text.contains('\0');
+  bool has_part = false, has_success = false;
+  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
+    end = std::min(text.find_first_of(kDelimiters, begin), text.size());
+    if (end - begin < 4) continue;
+    const std::string piece = text.substr(begin, end - begin);
+    has_success = has_success || success.match(piece);
+    if (piece.contains("FAIL") || !piece.contains(part)) continue;
+    if (is_executable || message.match(piece)) return true;
+    has_part |= !piece.contains('#');
+  }
+  return has_part && has_success;
+}
+
+std::vector<std::string> searched_parts(const std::string& statement, const std::string& line) {
+  static const LogPattern operand(
+      "\"([^\"]*)\"|'([^']*)'|grep( +-[-A-Za-z0-9]+)* +([^-\"' ][^ ]*)"),
+      wildcard("\\$\\{?[A-Za-z0-9_]*}?|\\[[^]]*]|\\\\.|[.*+?^|()]"), word("[A-Za-z]{4}"),
+      mark("FAIL(ED)?");
+  std::vector<std::string> parts;
+  std::string rest = statement;
+  for (auto found = operand.groups(rest); !found.empty(); found = operand.groups(rest)) {
+    const std::string pattern = found[1] + found[2] + found[4];
+    for (const std::string& piece : split_at(wildcard.replace_all(pattern, "\n"), '\n')) {
+      if (line.contains(piece) && word.match(mark.replace_all(piece, ""))) parts.push_back(piece);
+    }
+    rest.erase(0, rest.find(found[0]) + found[0].size());
+  }
+  return parts;
+}
+
 std::string shell_repair(const std::string& test, bool outcome) {
   static const LogPattern comparison(
       "^(\\[\\[? +|test +|\\(\\( *)\"?\\$?\\{?([A-Za-z_][A-Za-z0-9_]*)}?\"? *"

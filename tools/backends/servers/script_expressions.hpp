@@ -25,6 +25,15 @@ struct MessageText {
 /// executable, may have printed the `FAIL:` line `line`.
 bool has_failure_message(const std::string& text, const std::string& line);
 
+/// Returns true if a program may print `part` outside a `FAIL:` line: a message has it, or a
+/// message of success has a variable that may hold it. `text` is as above, and may include its
+/// arguments.
+bool has_other_message(const std::string& text, const std::string& part);
+
+/// Returns the parts of `line` for which `statement` may search: the constant pieces of its quoted
+/// texts, and the pattern of `grep`. Each has a word other than "FAIL".
+std::vector<std::string> searched_parts(const std::string& statement, const std::string& line);
+
 /// Returns the assignment after which the shell's `test` has `outcome`, or "true". The script may
 /// use that variable again, as in `status=$((status + ret))`.
 std::string shell_repair(const std::string& test, bool outcome);

@@ -108,26 +108,7 @@ ExitCause failed_check(const std::string& line) {
   return failed_step(words.insert(head.match(words).value_or(words).size(), names));
 }
 
-// Returns the number of failures that a summary after the last `FAIL:` line counts.
-std::uint64_t counted_failures(const std::vector<std::string>& lines) {
-  static const LogPattern total(
-      "(^ *|[,:=(/|] *)([0-9]+) ((check|test)(s|\\(s\\))? )?(failed|failures)|"
-      "(^|[ ,])([Ff]ail(ed|ures)|FAILED)( (check|test)s)? *[:=] *([0-9]+) *($|[,/|])");
-  static const LogPattern summary(
-      "[Pp]ass|PASS|[Oo][Kk]|[Tt]otal|[Cc]heck|[Tt]est|^[^a-z]*[FfA-Z]ail[a-z]*[^a-z]*$");
-  std::uint64_t counted = 0;
-  for (const std::string& line : lines) {
-    if (is_failed_check(line)) {
-      counted = 0;
-    } else if (const auto parts = total.groups(without_colors(line));
-               !parts.empty() && summary.match(line)) {
-      counted = std::strtoull((parts[2] + parts[12]).c_str(), nullptr, 10);
-    }
-  }
-  return counted;
-}
-
-// Returns true if that summary counts more failures than there are lines.
+// Returns true if a summary counts more failures than there are lines.
 bool has_unnamed_check(const std::vector<std::string>& lines) {
   const auto named = std::ranges::count_if(lines, is_failed_check);
   return named > 0 && std::cmp_greater(counted_failures(lines), named);
@@ -191,6 +172,24 @@ std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders fol
     }
   }
   return causes;
+}
+
+std::uint64_t counted_failures(const std::vector<std::string>& lines) {
+  static const LogPattern total(
+      "(^ *|[,:=(/|] *)([0-9]+) ((check|test)(s|\\(s\\))? )?(failed|failures)|"
+      "(^|[ ,])([Ff]ail(ed|ures)|FAILED)( (check|test)s)? *[:=] *([0-9]+) *($|[,/|])");
+  static const LogPattern summary(
+      "[Pp]ass|PASS|[Oo][Kk]|[Tt]otal|[Cc]heck|[Tt]est|^[^a-z]*[FfA-Z]ail[a-z]*[^a-z]*$");
+  std::uint64_t counted = 0;
+  for (const std::string& line : lines) {
+    if (is_failed_check(line)) {
+      counted = 0;
+    } else if (const auto parts = total.groups(without_colors(line));
+               !parts.empty() && summary.match(line)) {
+      counted = std::strtoull((parts[2] + parts[12]).c_str(), nullptr, 10);
+    }
+  }
+  return counted;
 }
 
 // A closing line such as "Smoke test FAILED" has another form than the checks, or names no check.

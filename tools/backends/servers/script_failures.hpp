@@ -50,6 +50,9 @@ bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_
 /// "money: FAILED" or "2 failed".
 bool has_several_failed_checks(const std::vector<std::string>& lines);
 
+/// Returns the number of failures that a summary after the last `FAIL:` line counts, or else 0.
+std::uint64_t counted_failures(const std::vector<std::string>& lines);
+
 /// Returns true if `lines` are all the output of a `make` that has had nothing to do.
 bool is_idle_make(const std::vector<std::string>& lines);
 

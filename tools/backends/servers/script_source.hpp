@@ -27,6 +27,8 @@ class ScriptSource {
   ScriptSource(const sim::process::ExecutedProgram& interpreter,
                const std::set<std::string>& paths_read, const FileReader& read_file);
 
+  const std::string& text() const { return text_; }
+
   /// Returns true if the exit status of `step` decides whether the script runs it again.
   bool may_retry(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
@@ -56,8 +58,9 @@ class ScriptSource {
   /// succeed. That is SIZE_MAX if it expects the failure, or retries the check and fails when it
   /// gives up. Returns nothing if it has no such message, and has thus only passed the line on.
   std::optional<std::size_t> tolerance_of(const std::string& line) const;
-  /// Returns true if the script runs `grep` with a word of `line` other than "FAIL".
-  bool searches_for(const std::string& line) const;
+  /// Returns the parts of `line` that occur in the checks of the script, as in `grep -q PART` or
+  /// `assert "PART" in output`. Each has a word other than "FAIL".
+  std::vector<std::string> checked_parts_of(const std::string& line) const;
   /// Returns true if `step` runs in the background and no `wait` tests its exit status, or if it is
   /// a statement whose status is discarded. `step || true` shows that a failure is expected.
   bool leaves_unchecked(const sim::process::ExecutedProgram& step) const;

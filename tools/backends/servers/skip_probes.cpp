@@ -14,9 +14,10 @@ void SkipProbes::on_network_use(int process, bool is_python) {
 void SkipProbes::on_event(const RunnerEvent& event, int process) {
   using enum RunnerEvent::Kind;
   if (event.kind == imported) has_used_at_import_ |= users_.erase(process) > 0;
-  is_disabled_ |= event.kind == disabled;
+  is_disabled_ |= event.kind == disabled || event.kind == independent;
+  is_independent_ |= event.kind == independent;
   if (!event.is_about_test()) return;
-  has_skipped_ |= event.kind == skipped;
+  has_skipped_ |= !std::exchange(is_independent_, false) && event.kind == skipped;
   has_tested_ |= event.kind != skipped && !users_.empty();
   has_only_disabled_tests_ = std::exchange(is_disabled_, false);
   if (!has_only_disabled_tests_) users_.clear();

@@ -16,7 +16,8 @@ class SkipProbes {
   void on_event(const RunnerEvent& event, int process);
 
   /// Returns true if each use has been followed by a test that has skipped itself, or has occurred
-  /// during the import of tests of which some were then skipped.
+  /// during the import of tests of which some were then skipped. A skip that does not depend on
+  /// any request counts for neither.
   bool have_only_probed() const {
     return !has_tested_ && (users_.empty() || has_only_disabled_tests_) &&
            (!has_used_at_import_ || has_skipped_);
@@ -26,6 +27,7 @@ class SkipProbes {
   std::set<int> users_;                   // Since the last test that has run.
   bool has_only_disabled_tests_ = false;  // Since the last use.
   bool is_disabled_ = false;              // The next test.
+  bool is_independent_ = false;           // Likewise.
   bool has_used_at_import_ = false;
   bool has_skipped_ = false;
   bool has_tested_ = false;

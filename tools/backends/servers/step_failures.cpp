@@ -57,21 +57,27 @@ bool StepFailures::Process::passes_on(ExitStatus status) const {
          });
 }
 
-FailedSteps StepFailures::Process::fatal(ExitStatus status) const {
+FailedSteps StepFailures::fatal(const Process& process, int id, ExitStatus status) const {
   if (status.is_success()) return {};
-  FailedSteps steps =
-      ends_with_failure || has_recorded_failure || passes_on(status) ? failures : FailedSteps();
-  if (steps.size() + recorded_exits.size() > 1) steps.insert_range(recorded_exits);
-  steps.insert_range(unnoticed_crashes);
-  if (has_failed_check) return steps;
-  for (const ExitCause& error : printed_errors(status, visible_output))
+  FailedSteps steps;
+  if (process.ends_with_failure || process.has_recorded_failure || process.passes_on(status))
+    steps = process.failures;
+  if (steps.size() + process.recorded_exits.size() > 1) steps.insert_range(process.recorded_exits);
+  steps.insert_range(process.unnoticed_crashes);
+  if (process.has_failed_check) return steps;
+  std::optional<ScriptSource> source;
+  const auto is_recorded = [&](const std::string& line) {
+    if (!source && programs_.find(id) != nullptr) source = programs_.source_of(*programs_.find(id));
+    return source && source->has_unmarked_failure(line);
+  };
+  for (const ExitCause& error : printed_errors(status, process.visible_output, is_recorded))
     steps.emplace(error.cause + ' ' + error.site, FailedStep{status, error});
   return steps;
 }
 
 FailedSteps StepFailures::fatal(ExitStatus status) const {
   FailedSteps steps;
-  for (const auto& [id, process] : running_) steps.merge(process.fatal(status));
+  for (const auto& [id, process] : running_) steps.merge(fatal(process, id, status));
   return steps;
 }
 
@@ -113,7 +119,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   const int script = programs_.owner_of(child.parent);
   if (script == 0) return {};
   const std::string& caller = programs_.find(script)->program.name;
-  FailedSteps steps = step.fatal(child.status);
+  FailedSteps steps = fatal(step, child.id, child.status);
   if (!is_make(caller) && !is_shell_utility(caller))  // It interprets the errors itself.
     std::erase_if(steps, [](const auto& each) { return each.second.status.signal == 0; });
   if (child.status.is_crash() && !child.was_terminated) {

@@ -42,8 +42,6 @@ class StepFailures {
 
  private:
   struct Process {
-    // A script that fails for another reason may have tolerated those of its steps.
-    FailedSteps fatal(sim::process::ExitStatus status) const;
     bool passes_on(sim::process::ExitStatus status) const;
 
     std::string output, visible_output;  // Only their ends.
@@ -59,6 +57,8 @@ class StepFailures {
     bool exits_at_failure = false;   // Its source then ends it, as in `step || exit 1`.
   };
 
+  // A script that fails for another reason may have tolerated those of its steps.
+  FailedSteps fatal(const Process& process, int id, sim::process::ExitStatus status) const;
   std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,
                                         int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);

@@ -278,7 +278,8 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
       [&](const std::string& name) {
         return name.empty() ? expected.has_entry_for(test.name)
                             : expected.is_known_at_any_site(test.name, {name, ""});
-      });
+      },
+      [&host](const std::string& path) { return host.list_folder(path); });
   observe(command, &host, steps);
   command.on_exec = [&](const sim::process::ExecutedProgram&) {
     execution.last_exec = world_.now();

@@ -216,6 +216,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     withhold(
         " has several failed checks, which its known failure cannot distinguish; begin the line "
         "of each with `FAIL: `");
+  } else if (has_steps && execution.steps->program_without_source()) {
+    withhold(" runs " + *execution.steps->program_without_source() +
+             ", whose known failure may hide a check without a `FAIL:` line; put its source into "
+             "the project, or let it end with a summary such as `1 failed`");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              (!output.script_causes.empty() || execution.steps->has_timed_out())) {
     const std::optional<std::string>& check = execution.steps->silent_check();

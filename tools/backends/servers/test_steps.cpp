@@ -30,9 +30,10 @@ bool is_lost_worker(const ChildExit& child, const std::string& events) {
 
 TestSteps::TestSteps(Reader read, FileReader read_file,
                      std::function<bool(const protocols::ViolationKey&)> is_known,
-                     std::function<bool(const std::string&)> is_listed)
+                     std::function<bool(const std::string&)> is_listed, FolderLister list_folder)
     : read_(std::move(read)),
       read_file_(std::move(read_file)),
+      list_folder_(std::move(list_folder)),
       is_known_(std::move(is_known)),
       is_listed_(std::move(is_listed)) {}
 

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/compiled_source.hpp"
 #include "tools/backends/servers/control_facts.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_output.hpp"
@@ -31,11 +32,12 @@ class TestSteps {
   using Reader = std::function<TestOutput(std::string_view, const std::set<std::string>& reports)>;
 
   /// `is_listed` returns true if `is_known` accepts a test with that name at any site. An empty
-  /// name stands for any test.
+  /// name stands for any test. Without `list_folder`, no compiled program has a source.
   TestSteps(
       Reader read, FileReader read_file,
       std::function<bool(const protocols::ViolationKey&)> is_known,
-      std::function<bool(const std::string&)> is_listed = [](const std::string&) { return false; });
+      std::function<bool(const std::string&)> is_listed = [](const std::string&) { return false; },
+      FolderLister list_folder = {});
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
@@ -100,6 +102,11 @@ class TestSteps {
   }
   /// Returns a program or a condition that may have failed a script without any message.
   const std::optional<std::string>& silent_check() const { return silent_check_; }
+  /// Returns the name of a compiled program with a known `FAIL:` line, if neither its output nor
+  /// its source shows whether it has other checks.
+  const std::optional<std::string>& program_without_source() const {
+    return program_without_source_;
+  }
   /// Returns true if a script has failed after a known `FAIL:` line.
   bool has_known_check() const { return has_known_check_; }
   /// Returns the edits of those scripts with which their known checks pass.
@@ -160,6 +167,8 @@ class TestSteps {
   static bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests);
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
+  void note_compiled_checks(const Process& process, const std::set<std::string>& known_lines,
+                            int code);
   void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
@@ -184,6 +193,7 @@ class TestSteps {
   int first_process_ = 0;
   Reader read_;
   FileReader read_file_;
+  FolderLister list_folder_;
   std::function<bool(const protocols::ViolationKey&)> is_known_;
   std::function<bool(const std::string&)> is_listed_;
   std::map<int, Process> processes_;  // The running ones, by id.
@@ -199,6 +209,7 @@ class TestSteps {
   bool has_unmarked_message_ = false;
   bool has_silent_program_ = false;
   std::optional<std::string> silent_check_;
+  std::optional<std::string> program_without_source_;
   bool has_known_check_ = false;
   ForcedChecks forced_checks_;
   std::string recipe_output_;              // Since the last child of make has ended.

@@ -2,8 +2,10 @@
 // and for the failures that no test of a compiled runner explains.
 
 #include <algorithm>
+#include <utility>
 
 #include "tools/backends/servers/command_programs.hpp"
+#include "tools/backends/servers/compiled_checks.hpp"
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/failure_flags.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
@@ -138,6 +140,7 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
       find_failure_flags(script_texts(script.program, script.paths_read, read_file_), known_lines);
   forced_checks_.add(flags.forced);
   if (!silent_check_) silent_check_ = flags.silent_check;
+  if (status && status->signal == 0) note_compiled_checks(script, known_lines, status->code);
   has_unmarked_message_ |= source.has_unmarked_failure(script.output);
   for (const auto& [name, step] : script.silent_failures) {
     const bool is_last = status && step.earlier_checks == failed_check_count_;
@@ -147,6 +150,23 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
   }
   if (!silent_check_ && !printed_failures(script.output).empty())
     silent_check_ = source.silent_check(status ? status->code : -1, script.output);
+}
+
+// If a summary or the exit `code` counts the failures, it shows whether all of them have a line.
+void TestSteps::note_compiled_checks(const Process& process,
+                                     const std::set<std::string>& known_lines, int code) {
+  const std::vector<std::string> lines = split_at(process.output, '\n');
+  const auto known = std::ranges::find_first_of(lines, known_lines);
+  const auto count = std::ranges::count_if(lines, is_failed_check);
+  if (known == lines.end() || !list_folder_ || silent_check_ || counted_failures(lines) != 0 ||
+      (code > 1 && code == count))
+    return;
+  const CompiledSource source =
+      find_compiled_source(process.program, *known, read_file_, list_folder_);
+  if (source.is_missing) program_without_source_ = step_name(process.program);
+  for (const std::string& text : source.programs) {
+    if (!silent_check_) silent_check_ = unreported_check(text, *known, process.output, code);
+  }
 }
 
 // A fork that has failed to start a program has the arguments of its parent, but no output.

@@ -10,6 +10,7 @@
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/traceback.hpp"
 #include "tools/core/crash/symbolizer.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -142,12 +143,52 @@ std::optional<SourceFrame> frame_of_recursion(std::vector<SourceFrame> frames) {
   return own_frame(frames);
 }
 
+// Returns false for a namesake of `callee`, as in the method `get` that calls `store.get()`.
+bool calls_itself(const SourceFrame& frame, const SourceFrame& callee) {
+  const auto file_of = [](const SourceFrame& each) {
+    return each.location.substr(0, each.location.find(':'));
+  };
+  const std::string call = '.' + callee.function + '(';
+  return !frame.function.empty() && frame.function == callee.function &&
+         file_of(frame) == file_of(callee) &&
+         (!frame.source.contains(call) || frame.source.contains("self" + call));
+}
+
+// Returns the location from which the program's own code has called the function of `named`, which
+// is a result of responsible_frame(), or an empty string.
+std::string caller_of(const SourceFrame& named, const std::vector<SourceFrame>& frames) {
+  static const LogPattern column("^(.*:[0-9]+):[0-9]+$");
+  const std::string last = named.location.substr(named.location.rfind(' ') + 1);
+  const auto callee = std::ranges::find(
+      frames, last, [](const SourceFrame& each) { return short_location(each.location); });
+  for (const SourceFrame& frame : std::ranges::subrange(callee, frames.end())) {
+    const bool is_recursive = &frame == &*callee || calls_itself(frame, *callee);
+    const std::optional<SourceFrame> caller = is_recursive ? std::nullopt : own_frame({frame});
+    if (caller) return column.match(caller->location).value_or(caller->location);
+  }
+  return "";
+}
+
+bool is_stack_overflow(const Traceback& traceback) {
+  return traceback.exception == "RecursionError" || traceback.exception == "StackOverflowError" ||
+         traceback.heading.ends_with("Maximum call stack size exceeded");
+}
+
+// A fault may cause such an error at any call, so its callers do not separate bugs.
+bool is_error_of_environment(const Traceback& traceback) {
+  static const LogPattern type("Connect|Timeout|URLError|OSError|^IOE|BrokenPipe|Socket|Memory"),
+      message(
+          "(^|[ :])(E(CONN[A-Z]+|PIPE|TIMEDOUT|NOSPC|IO)([ :,]|$)|fetch failed|socket hang up)"),
+      module("/lib/python[0-9.]*/(socket|ssl|http/client)\\.py:");
+  return type.match(traceback.exception) || message.match(traceback.heading) ||
+         traceback.message.contains("disk I/O error") ||
+         module.match(traceback.frames.front().location);
+}
+
 // Returns the frame that names the error of `traceback`. After two panics of Go it names both,
 // because the second may be either another bug or a handler of all panics.
 std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
-  if (traceback.exception == "RecursionError" || traceback.exception == "StackOverflowError" ||
-      traceback.heading.ends_with("Maximum call stack size exceeded"))
-    return frame_of_recursion(traceback.frames);
+  if (is_stack_overflow(traceback)) return frame_of_recursion(traceback.frames);
   const auto first = responsible_frame(from_first_panic(traceback.frames), traceback.message);
   const auto second = traceback.has_second_panic ? responsible_frame(traceback.frames) : first;
   return first && second && first->location != second->location ? with_caller(*second, *first)
@@ -314,11 +355,17 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
   std::optional<SourceFrame> frame = responsible_frame(traceback);
+  std::string caller;
+  if (frame && !is_stack_overflow(traceback) && !is_error_of_environment(traceback))
+    caller = caller_of(*frame, traceback.frames);
   if (frame && frame->function.empty())
     frame->function = without_folder(frame->location.substr(0, frame->location.find(':')));
   const bool has_message = ends_with_message || ends_with_error(output);
   const bool has_words = status.code != 0 && has_message && !exit_message_pattern(output).empty();
-  if (!frame) frame = native_frame(stack, status, has_words);
+  if (!frame) {
+    frame = native_frame(stack, status, has_words);
+    if (frame && !frame->function.empty()) caller = caller_of(*frame, native_frames(stack));
+  }
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output, traceback.exception);
@@ -338,7 +385,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   const std::vector<std::string> died_at =
       frame_patterns().perl.groups(status.code != 0 ? last_line(output) : "");
   return {ending + suffix,
-          frame             ? frame->location
+          frame             ? site_with_caller(frame->location, caller)
           : died_at.empty() ? ""
                             : died_at[2] + ':' + died_at[3],
           suffix};

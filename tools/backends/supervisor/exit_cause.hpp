@@ -16,7 +16,7 @@ namespace ordeal::tools {
 /// `cause` and `site` become the fields of the same names in protocols::ViolationKey.
 struct ExitCause {
   std::string cause;  ///< E.g. "exit 70", "SIGABRT in apply" or "exit 1 in replay (KeyError)".
-  std::string site;   ///< E.g. "server.c:12". May be empty.
+  std::string site;   ///< E.g. "server.c:12, called at main.c:40". May be empty.
   std::string suffix = {};  ///< The part of `cause` after the status, e.g. " in apply".
   bool is_step = false;     ///< `cause` names a failed check or target of a script, not a status.
 };

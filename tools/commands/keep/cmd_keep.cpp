@@ -276,7 +276,11 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   }
   const std::optional<StoredRun>& stored = found_in.stored;
   const std::filesystem::path source = stored ? stored->scenario_file : run.scenario.file;
-  regression->guards->site_source = source_of_site(regression->guards->site, source.parent_path());
+  RegressionGuard& guards = *regression->guards;
+  for (const std::string& site : {guards.site, without_caller(guards.site)}) {
+    guards.site_source = source_of_site(site, source.parent_path());
+    if (!guards.site_source.empty()) break;
+  }
   record_stated_settings(*regression, found_in.scenario.scenario);
   record_source(*regression, source, former ? source.parent_path().string() : folder,
                 stored ? stored->source_text : "");

@@ -206,6 +206,10 @@ void symbolize(sim::Failure& failure, const sim::LoadedObjects* objects) {
     failure.location += " from " + frame_location(*caller);
     failure.function = caller->function;
   }
+  const auto outer = std::find_if(caller, frames.end(), [&](const Frame& each) {
+    return (each.function != caller->function || each.file != caller->file) && !each.file.empty();
+  });
+  if (outer != frames.end()) failure.caller = frame_location(*outer);
   failure.stack.clear();
   for (auto frame = frames.begin(); frame != frames.end();) {
     const auto next =

@@ -88,7 +88,8 @@ FailureKey failure_key(const sim::Failure& failure) {
   if (!has_stable_location(failure)) return key;
   // The function depends on inlining, so it is used only if the message does not name a rule.
   if (kind != assertion && kind != contract && kind != exception) key.subject = failure.function;
-  if (failure.location != key.subject) key.site = failure.location;
+  if (failure.location != key.subject)
+    key.site = site_with_caller(failure.location, failure.caller);
   return key;
 }
 

@@ -5,6 +5,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr const char* kCallerPrefix = ", called at ";
+
 // Names of tests contain the other special characters of fnmatch(3).
 bool matches_wildcards(std::string_view pattern, std::string_view text) {
   std::vector<std::string> parts(1);  // between the wildcards
@@ -26,6 +28,8 @@ bool matches_wildcards(std::string_view pattern, std::string_view text) {
   return text.ends_with(parts.back());
 }
 
+std::string caller_in(const std::string& site) { return site.substr(without_caller(site).size()); }
+
 std::string without_wildcards(const std::string& text) {
   std::string pattern;
   for (const char c : text) pattern += c == '*' ? "\\*" : std::string(1, c);
@@ -44,6 +48,14 @@ std::string FailureKey::name() const {
 
 std::string FailureKey::located_name() const {
   return site.empty() ? name() : name() + " (" + site + ')';
+}
+
+std::string site_with_caller(const std::string& location, const std::string& caller) {
+  return location.empty() || caller.empty() ? location : location + kCallerPrefix + caller;
+}
+
+std::string without_caller(const std::string& site) {
+  return site.substr(0, site.find(kCallerPrefix));
 }
 
 FailurePattern FailurePattern::of(const FailureKey& key) {
@@ -70,7 +82,8 @@ bool FailurePattern::matches(const FailureKey& key) const {
                         (name == kBrokenRun && key.check.empty());
   return has_name && matches_wildcards(code, key.code) && matches_wildcards(check, key.check) &&
          matches_wildcards(subject, key.subject) && matches_wildcards(cause, key.cause) &&
-         matches_wildcards(site, key.site);
+         matches_wildcards(without_caller(site), without_caller(key.site)) &&
+         matches_wildcards(caller_in(site), caller_in(key.site));
 }
 
 bool KnownFailure::matches(const FailureKey& key) const {

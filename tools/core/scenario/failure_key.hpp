@@ -28,10 +28,17 @@ struct FailureKey {
   std::string located_name() const;
 };
 
+/// Returns the site of a crash at `location`, in a function that was called at `caller`. The caller
+/// may have passed a wrong argument, so it separates bugs. Either may be empty.
+std::string site_with_caller(const std::string& location, const std::string& caller);
+/// Returns the `location` of site_with_caller(), or any other site unchanged.
+std::string without_caller(const std::string& site);
+
 /// The FailurePattern::name that matches every run that could not continue.
 inline constexpr std::string_view kBrokenRun = "broken";
 
-/// Selects failures. An empty member matches everything, and `*` stands for any text.
+/// Selects failures. An empty member matches everything, and `*` stands for any text. A site
+/// without a caller matches all callers.
 struct FailurePattern {
   std::string name = {};  ///< The one-word form: a code, a check or kBrokenRun.
   std::string code = {};

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <ranges>
 
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/source_text.hpp"
@@ -302,13 +303,18 @@ std::string follow_source(FailurePattern& pattern, const std::filesystem::path& 
 }
 
 bool is_same_source(const std::vector<std::string>& first, const std::vector<std::string>& second) {
-  return std::ranges::equal(first, second, {}, significant_text, significant_text);
+  const auto [left, right] =
+      std::ranges::mismatch(first, second, {}, significant_text, significant_text);
+  return left == first.end() || right == second.end();
 }
 
-std::string without_column(const std::string& site) {
-  const std::vector<SiteLocation> locations = locations_in(site);
-  const std::size_t colon = site.rfind(':');
-  return !locations.empty() && locations.back().end == colon ? site.substr(0, colon) + ":*" : site;
+std::string without_columns(std::string site) {
+  for (const SiteLocation& location : std::views::reverse(locations_in(site))) {
+    if (location.end == site.size() || site[location.end] != ':') continue;
+    const std::size_t column = location.end + 1;
+    site.replace(column, site.find_first_not_of("0123456789", column) - column, "*");
+  }
+  return site;
 }
 
 std::size_t count_locations(const std::string& site) { return locations_in(site).size(); }

@@ -25,11 +25,12 @@ std::vector<std::string> source_of_site(const std::string& site,
 /// texts.
 std::string follow_source(FailurePattern& pattern, const std::filesystem::path& folder);
 
-/// Returns true if two values of FailurePattern::source differ at most in their formatting.
+/// Returns true if two values of FailurePattern::source differ at most in their formatting, or in
+/// that one continues with further callers. REQUIRES: neither is empty.
 bool is_same_source(const std::vector<std::string>& first, const std::vector<std::string>& second);
 
-/// Returns a pattern for a site such as "db.js:3:20" with any column, or else `site`.
-std::string without_column(const std::string& site);
+/// Returns a pattern for a site such as "db.js:3:20" with any column in each location.
+std::string without_columns(std::string site);
 
 /// Returns the number of locations in `site` that consist of a file and a line.
 std::size_t count_locations(const std::string& site);

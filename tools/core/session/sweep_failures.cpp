@@ -14,7 +14,8 @@ namespace {
 FailurePattern pattern_for(const FailureGroup& group, const std::vector<FailureGroup>& groups,
                            const std::filesystem::path& scenario_file) {
   FailurePattern pattern = FailurePattern::of(group.key);
-  for (const std::string& site : {without_column(group.key.site), group.key.site}) {
+  const std::string &whole = group.key.site, inner = without_caller(whole);
+  for (const std::string& site : {without_columns(inner), inner, without_columns(whole), whole}) {
     const auto is_covered = [&](const FailureGroup& other) {
       return other.key != group.key && pattern.matches(other.key);
     };

@@ -1,14 +1,19 @@
 """Reports the tests of pytest and unittest to Ordeal; see runner_events.hpp for the events.
 
-Any version of Python may load this file. It imports only built-in modules, and keeps the functions
-that it needs, because tests replace them.
+Any version of Python may load this file. It imports only built-in modules at its start, and keeps
+the functions that it needs, because tests replace them.
 """
 
 import sys
-from posix import O_WRONLY, close, getpid, write
+from posix import O_WRONLY, close, environ, getpid, write
 from posix import open as open_file
 
 CHANNEL = "/dev/.channel"
+SKIP_CALLS = ("skip", "skiptest", "importorskip")
+SKIP_DECORATORS = ("skip", "skipif", "skipunless", "xfail", "expectedfailure")
+NO_REASONS = ("", "Skipped", "Skipped: unconditional skip")
+INITIAL_ENVIRONMENT = dict(environ)
+ENVIRONMENT_NAMES = {"os", "sys", "platform", "shutil", "importlib", "hasattr", "True", "False"}
 # The process that is running tests. The runs that its tests make themselves are not reported.
 running_process = None
 has_run = False
@@ -54,6 +59,67 @@ def report_run(run):
         running_process = None
         if failed_process is not None:
             report_uncaught_exception(sys.excepthook)
+
+
+def find_skips(definition):
+    """Returns each skip in the syntax tree of a test or a class, with the code that decides on it."""
+    import ast
+
+    def name_of(node):
+        node = getattr(node, "func", node)
+        return getattr(node, "attr", getattr(node, "id", "")).lower()
+
+    def add_block(statements, conditions):
+        for each in statements:
+            call = getattr(each, "value", getattr(each, "exc", None))
+            if isinstance(each, ast.If):
+                for block in (each.body, each.orelse):
+                    add_block(block, conditions + [each.test])
+            elif name_of(call) in SKIP_CALLS:
+                skips.append((call, conditions))
+            if any(isinstance(node, ast.Return) for node in ast.walk(each)):
+                conditions = conditions + [each]
+
+    skips = []
+    for each in definition.decorator_list:
+        if name_of(each) in SKIP_DECORATORS:
+            named = [word.value for word in getattr(each, "keywords", ()) if word.arg == "condition"]
+            conditions = [] if name_of(each) == "skip" else getattr(each, "args", [])[:1] + named
+            texts = [literal_of(node) for node in conditions]  # pytest evaluates a string.
+            skips.append((each, conditions + [ast.parse(text) for text in texts if text]))
+    if not isinstance(definition, ast.ClassDef):
+        add_block(definition.body, [])
+    return skips
+
+
+def literal_of(node):
+    value = vars(node).get("value", vars(node).get("s"))
+    return value if isinstance(value, str) else None
+
+
+def report_independent_skip(function, owner, reason):
+    """Sends the event `independent` if the skip with this reason depends only on the environment
+    with which the process has started."""
+    try:
+        import ast
+        from inspect import getsource
+        from textwrap import dedent
+
+        def has_reason(call):
+            texts = [text for text in map(literal_of, ast.walk(call)) if text]
+            return any(reason.endswith(text) for text in texts) if texts else reason in NO_REASONS
+
+        def is_independent(node):
+            variable = (literal_of(node) or "").encode()
+            is_unchanged = environ.get(variable) == INITIAL_ENVIRONMENT.get(variable)
+            return getattr(node, "id", "os") in ENVIRONMENT_NAMES and is_unchanged
+
+        trees = [ast.parse(dedent(getsource(each))).body[0] for each in (function, owner) if each]
+        skips = [conditions for tree in trees for call, conditions in find_skips(tree) if has_reason(call)]
+        if skips and all(is_independent(node) for each in sum(skips, []) for node in ast.walk(each)):
+            send("independent")
+    except Exception:  # The test has no source, or has replaced a module.
+        pass
 
 
 class KnownPytestFailures(object):
@@ -196,9 +262,12 @@ class PytestPlugin(object):
             kind = "passed"
         else:
             return
-        self.unrun.pop(report.nodeid, None)
+        item = self.unrun.pop(report.nodeid, None)
         if report.skipped and report.when == "setup" and {"skip", "skipif"} & set(report.keywords):
             send("disabled")
+        if kind == "skipped":
+            reason = report.longrepr[-1] if isinstance(report.longrepr, tuple) else getattr(report, "wasxfail", "")
+            report_independent_skip(getattr(item, "function", None), getattr(item, "cls", None), reason)
         self.send(kind, report.nodeid, report.location)
 
     def pytest_runtestloop(self, session):
@@ -309,7 +378,7 @@ class ResultObserver(object):
                     if self.KINDS[name] == "failed" and send("known", *describe_unittest(case)):
                         self.result.shouldStop = was_stopped
                         self.hide(sizes)
-                    self.send(self.KINDS[name], case)
+                    self.send(self.KINDS[name], case, details[0] if name == "addSkip" and details else "")
 
         return observed
 
@@ -318,11 +387,13 @@ class ResultObserver(object):
             while len(entries) > size:
                 self.hidden.append((entries, size, entries.pop(size)))
 
-    def send(self, kind, test):
+    def send(self, kind, test, skip_reason):
         if kind != "failed":
             method = getattr(test, getattr(test, "_testMethodName", ""), None)
             if kind == "skipped" and any(getattr(each, "__unittest_skip__", False) for each in (test, method)):
                 send("disabled")
+            if kind == "skipped":
+                report_independent_skip(method, type(test), skip_reason)
             return send("skipped" if is_never_awaited(test) else kind, *describe_unittest(test))
         send("error" if test is self.last_failed else kind, *describe_unittest(test))
         if self.last_failed is None and getattr(self.result, "failfast", False):
