@@ -1,8 +1,7 @@
 #include "tools/backends/servers/compiled_checks.hpp"
 
 #include <algorithm>
-#include <functional>
-#include <span>
+#include <map>
 
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/servers/source_branches.hpp"
@@ -12,9 +11,16 @@ namespace {
 
 struct CompiledPatterns {
   LogPattern exit{"(^|[^A-Za-z])_?[Ee]xit *\\((.*)\\)"}, result{"(^|[ )])return (.*)"};
-  LogPattern assignment{"([A-Za-z_][A-Za-z0-9_]*) *[:+|&]?=[^=]"};
-  LogPattern success{"^(all_?|is_?)?(ok|Ok|OK|good|[Ss]uccess|[Pp]ass(ed)?)$"};
-  LogPattern constant{"^([0-9]+|EXIT_.*|if|else|return|true|false|nil|int|os|std|System|[Ee]xit)$"};
+  LogPattern jump{"(^|[ )])goto "}, alternative{"^(catch|case|default)[ (:]"};
+  // Group 1 is the variable without its object, 2 is the operator and 3 the value.
+  LogPattern assignment{"([A-Za-z_][A-Za-z0-9_]*)\\)? *(\\+\\+|[:+|&]?=)([^=][^,(]*(\\(.*)?|$)"};
+  LogPattern increment{"\\+\\+[(*]*([A-Za-z_0-9]+(\\.|->))*([A-Za-z_][A-Za-z0-9_]*)"};
+  LogPattern size{"\\.(size|len|length|empty|is_empty|isEmpty)\\(\\)"};
+  LogPattern object{"[A-Za-z_][A-Za-z0-9_]*(\\.|->|::)"};
+  LogPattern success{
+      "^(all_?|is_?|n_?|num_?|tests?_?)?(ok|Ok|OK|good|[Ss]uccess|[Pp]ass(ed|es)?)$"};
+  LogPattern zero{"^[ (]*(0|false|EXIT_SUCCESS|NULL|nullptr|nil)[ )]*$"};
+  LogPattern constant{"^([0-9]+|[A-Z_]+|if|else|true|false|nil|int|as|i32|u8|from)$"};
 };
 
 const CompiledPatterns& compiled_patterns() {
@@ -22,226 +28,333 @@ const CompiledPatterns& compiled_patterns() {
   return patterns;
 }
 
+// A member stands for itself in all objects, and a size for its container.
 Words names_in(const std::string& code) {
-  Words names = words_in(' ' + without_literals(code));
-  std::erase_if(names, [](const std::string& name) {
-    return name.empty() || compiled_patterns().constant.match(name);
-  });
-  return names;
+  return words_in(' ' + compiled_patterns().object.replace_all(
+                            compiled_patterns().size.replace_all(without_literals(code), ""), ""));
 }
 
-std::string text_of(const Branch& branch) {
-  return joined(branch.statements, "; ", &Branch::Statement::text);
-}
+// One statement, with the facts of its branch.
+struct Step {
+  std::string function;
+  std::string condition;  // Empty for an `else`, and outside any condition.
+  bool is_conditional;
+  std::string text;    // Without the condition.
+  std::string branch;  // The texts of all statements under that condition.
+};
 
-// Returns the header of `branch` without the statement that may follow it in C.
-std::string condition_of(const Branch& branch) {
-  if (!branch.is_conditional() || branch.header != branch.statements.front().text)
-    return branch.is_conditional() ? branch.header : "";
-  if (branch.header.starts_with("else") && !branch.header.starts_with("else if")) return "";
+// Returns the length of the `if (...)` or `else` with which `text` begins, or 0.
+std::size_t condition_size(const std::string& text) {
+  if (!text.starts_with("if ") && !text.starts_with("if(") && !text.starts_with("else if"))
+    return text.starts_with("else ") ? text.find(' ') : 0;
   int depth = 0;
-  for (std::size_t i = 0; i < branch.header.size(); ++i) {
-    depth += int{branch.header[i] == '('} - int{branch.header[i] == ')'};
-    if (depth == 0 && branch.header[i] == ')') return branch.header.substr(0, i + 1);
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    depth += int{text[i] == '('} - int{text[i] == ')'};
+    if (depth == 0 && text[i] == ')') return i + 1;
   }
-  return branch.header;
+  return 0;
 }
 
-// Removes the functions that main() never names, directly or through others.
-void remove_unused(std::vector<Branch>& branches) {
-  Words used = {"", "main"};
-  for (std::size_t count = 0; count != used.size();) {
-    count = used.size();
-    for (const Branch& each : branches) {
-      if (used.contains(each.function))
-        used.merge(words_in(' ' + each.header + ' ' + text_of(each)));
+std::vector<Step> steps_in(const std::string& source) {
+  std::vector<Branch> branches;
+  split_branches(source, 0, branches);
+  std::vector<Step> steps;
+  for (const Branch& branch : branches) {
+    const std::string all = joined(branch.statements, "; ", &Branch::Statement::text);
+    const bool is_in_block = branch.is_conditional() && branch.header != all;
+    for (const Branch::Statement& each : branch.statements) {
+      const std::size_t size = condition_size(each.text);
+      const bool is_conditional = size != 0 || is_in_block ||
+                                  compiled_patterns().alternative.match(branch.header) ||
+                                  compiled_patterns().alternative.match(each.text);
+      const std::string condition = size != 0     ? each.text.substr(0, size)
+                                    : is_in_block ? branch.header
+                                                  : "";
+      steps.push_back({branch.function, condition == "else" ? "" : condition, is_conditional,
+                       each.text.substr(size), is_conditional ? all.substr(size) : each.text});
+      // A helper may return on success, and then print and record the failure.
+      if (!is_conditional && branch.function != "main") steps.back().branch = all;
     }
   }
-  std::erase_if(branches, [&](const Branch& each) { return !used.contains(each.function); });
+  return steps;
 }
 
-// Returns the expression of the exit code with which `branch` ends the program, if it does.
-std::optional<std::string> exit_code_of(const Branch& branch) {
-  const std::string& last = branch.statements.back().text;
-  std::vector<std::string> parts = compiled_patterns().exit.groups(last);
-  if (parts.empty() && branch.function == "main") parts = compiled_patterns().result.groups(last);
-  if (parts.empty()) return std::nullopt;
-  return parts[2] == "EXIT_FAILURE" ? "1" : parts[2] == "-1" ? "255" : parts[2];
+// Returns the variable that `text` changes, and the value that it adds or assigns.
+std::optional<std::pair<std::string, std::string>> write_in(const std::string& text) {
+  const std::string code = without_literals(text);
+  if (const auto parts = compiled_patterns().assignment.groups(code); !parts.empty())
+    return std::pair(parts[1], parts[2] == "++" ? "1" : parts[3]);
+  const std::vector<std::string> parts = compiled_patterns().increment.groups(code);
+  return parts.empty() ? std::nullopt : std::optional(std::pair(parts[3], std::string("1")));
 }
 
+// Follows the exit code back to the statements that may make it a failure. Each of them needs a
+// `FAIL:` line, or evidence in the output that it has not run.
 class CompiledChecks {
  public:
-  CompiledChecks(const std::string& source, const std::string& output) : output_(output) {
-    split_branches(source, 0, all_);
-    remove_unused(all_);
-    reporters_ =
-        functions_with([](const Branch& each) { return each.has(check_patterns().failure_text); });
-    printers_ = functions_with(&Branch::has_message);
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-      add_variables(all_[i]);
-      if (all_[i].function != "main") continue;
-      if (all_[i].is_conditional()) unreached_ += ' ' + all_[i].header;
-      for (const Branch::Statement& each : all_[i].statements) {
-        unreached_ += ' ' + each.text;
-        if (!has_printed(each)) continue;
-        reached_ = i;
-        unreached_.clear();
-      }
+  CompiledChecks(const std::string& source, const std::string& output, int code)
+      : code_(code), steps_(steps_in(source)) {
+    for (const std::string& line : split_at(output, '\n')) {
+      output_.push_back(words_in(line));
+      has_other_output_ |=
+          !line.empty() && !has_line(line) && !line.contains("PASS") && !has_word(line, "ok");
     }
+    for (const Step& each : steps_)
+      names_[each.function].merge(names_in(each.condition + ' ' + each.text));
+    names_.erase("");
+    reporters_ = callers_of([](const Step& each) { return has_line(each.text); });
+    printers_ = callers_of([](const Step& each) { return is_message(each.text); });
+    find_flags();
+    find_progress();
   }
 
-  // A program that ends at its known check has not run the others.
-  bool stops_at(const std::string& line) const {
-    return std::ranges::all_of(
-        all_, [&](const Branch& each) { return !each.may_print(line) || exit_code_of(each); });
-  }
-
-  std::optional<std::string> find(int code) const {
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-      const Branch& each = all_[i];
-      for (const Branch::Statement& statement : each.statements) {
-        const std::string flag = compared_into(statement);
-        if (flags_.contains(flag) && !is_reported(i, statement.text.substr(flag.size())))
-          return statement.text;
-      }
-      const std::string condition = condition_of(each);
-      const bool is_exit = exit_code_of(each) == std::to_string(code) && may_have_ended_at(i);
-      if (!each.is_conditional() || !(is_exit || records_failure(each)) ||
-          has_any_word(text_of(each), reporters_) || has_any_word(condition, flags_) ||
-          is_reported(i, condition))
-        continue;
-      const bool prints = each.has_message() || has_any_word(text_of(each), printers_);
-      if (!prints ||
-          std::ranges::any_of(each.statements, std::bind_front(&CompiledChecks::has_printed, this)))
-        return each.header;
+  std::optional<std::string> find() const {
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      const Step& each = steps_[i];
+      if (each.function.empty() || (each.function == "main" && i > end_)) continue;
+      const std::optional<std::string> value = failure_value(i);
+      if (!value || is_reported(i, *value) || has_not_run(each)) continue;
+      if (each.is_conditional ? !is_reported(i, each.condition) : !is_derived(*value))
+        return each.condition + (each.condition.empty() || each.text.starts_with(' ') ? "" : " ") +
+               each.text;
     }
     return std::nullopt;
   }
 
  private:
-  // Returns the functions that have such a branch, and their callers other than main().
-  Words functions_with(auto is_wanted) const {
+  static bool has_line(const std::string& code) {
+    return check_patterns().failure_text.match(code).has_value();
+  }
+
+  // Returns the functions other than main() that have such a step, and their callers.
+  Words callers_of(auto is_wanted) const {
     Words functions;
-    for (std::size_t count = SIZE_MAX; count != functions.size();) {
+    for (const Step& each : steps_) {
+      if (is_wanted(each) && each.function != "main" && !each.function.empty())
+        functions.insert(each.function);
+    }
+    for (std::size_t count = 0; count != functions.size();) {
       count = functions.size();
-      for (const Branch& each : all_) {
-        if (!each.function.empty() && each.function != "main" &&
-            (std::invoke(is_wanted, each) ||
-             has_any_word(without_literals(each.header + ' ' + text_of(each)), functions)))
-          functions.insert(each.function);
+      for (const auto& [function, names] : names_) {
+        if (function != "main" && has_any(names, functions)) functions.insert(function);
       }
     }
     return functions;
   }
 
-  void add_variables(const Branch& branch) {
-    if (const auto code = exit_code_of(branch); code && branch.function == "main") {
-      Words read = names_in(*code + ' ' + condition_of(branch));
-      std::erase_if(read, [this](const std::string& name) { return !is_flag(name); });
-      flags_.merge(read);
+  static bool has_any(const Words& names, const Words& wanted) {
+    return std::ranges::any_of(names, [&](const auto& name) { return wanted.contains(name); });
+  }
+
+  // Returns the expression that `step` gives to the exit code, directly or through its callers.
+  std::optional<std::string> result_of(const Step& step) const {
+    std::vector<std::string> parts = compiled_patterns().exit.groups(step.text);
+    if (parts.empty() && returns_code_.contains(step.function))
+      parts = compiled_patterns().result.groups(step.text);
+    return parts.empty() ? std::nullopt : std::optional(parts[2]);
+  }
+
+  void find_flags() {
+    Words counters;  // The variables that are written under a condition, or by a reporter's result.
+    for (const Step& each : steps_) {
+      const auto write = write_in(each.text);
+      if (!write) continue;
+      const Words read = names_in(write->second);
+      if (has_any(read, reporters_)) results_.insert(write->first);
+      if (each.is_conditional || has_any(read, reporters_) || has_line(each.branch))
+        counters.insert(write->first);
+      if (has_line(each.branch) && each.is_conditional && is_derived(write->second))
+        flags_.insert(write->first);
     }
-    for (const Branch::Statement& each : branch.statements) {
-      const std::optional<FlagUpdate> update = update_of(each);
-      if (update && branch.has(check_patterns().failure_text) && branch.is_conditional())
-        flags_.insert(update->variable);
-      const auto result = compiled_patterns().assignment.match(each.text);
-      if (result && has_any_word(without_literals(each.text), reporters_)) results_.insert(*result);
+    for (std::size_t count = SIZE_MAX; count != flags_.size() + returns_code_.size();) {
+      count = flags_.size() + returns_code_.size();
+      for (const Step& each : steps_) {
+        const auto write = write_in(each.text);
+        const std::optional<std::string> result = result_of(each);
+        if (!result && !(write && flags_.contains(write->first))) continue;
+        for (const std::string& name : names_in(result ? *result : write->second)) {
+          if (result && names_.contains(name) && !each.is_conditional &&
+              (reporters_.contains(name) || result->find_first_of("=<>") == result->npos))
+            returns_code_.insert(name);
+          if (counters.contains(name) || (result && is_plain(*result, name))) flags_.insert(name);
+        }
+        if (!result || has_line(each.branch)) continue;
+        for (const std::string& name : names_in(each.condition)) {
+          if (is_tally(name)) flags_.insert(name);
+        }
+      }
     }
   }
 
-  // A flag collects the outcomes of checks, whereas other variables hold their inputs.
-  bool is_flag(const std::string& name) const {
-    return std::ranges::any_of(all_, [&](const Branch& branch) {
-      return std::ranges::any_of(branch.statements, [&](const Branch::Statement& each) {
-        const std::optional<FlagUpdate> update = update_of(each);
-        return (update && update->variable == name && branch.is_conditional()) ||
-               (each.text.starts_with(name + ' ') && has_any_word(each.text, reporters_)) ||
-               compared_into(each) == name;
-      });
-    });
+  // Returns true if `name` is the only variable of `expression`.
+  bool is_plain(const std::string& expression, const std::string& name) const {
+    return !names_.contains(name) && !is_constant(name) &&
+           std::ranges::all_of(names_in(expression),
+                               [&](auto& each) { return each == name || is_constant(each); });
   }
 
-  bool records_failure(const Branch& branch) const {
-    return std::ranges::any_of(branch.statements, [&](const Branch::Statement& each) {
-      const std::optional<FlagUpdate> update = update_of(each);
-      if (!update || !flags_.contains(update->variable)) return false;
-      return compiled_patterns().success.match(update->variable)
-                 ? update->is_reset
-                 : !update->is_reset && !check_patterns().count.match(update->variable);
-    });
+  // Returns true if a variable counts the results of checks, perhaps through a pointer.
+  static bool is_tally(const std::string& name) {
+    static const LogPattern tally("[Ff]ail|^(n_?|num_?)?(errors|bad)$");
+    return tally.match(name) || compiled_patterns().success.match(name);
   }
 
-  // Returns true if `output_` has a line that begins with the first text of `statement`, or that
-  // names its check.
-  bool has_printed(const Branch::Statement& statement) const {
-    static const LogPattern text("\"(\\\\n)*([^\"%{\\\\]{4,})");
-    std::string code = statement.text;
-    if (code.starts_with("if") && code.contains(") ")) code.erase(0, code.find(") "));
-    const std::vector<std::string> parts = text.groups(code);
-    return !parts.empty() && parts[2].find_first_not_of("FAILED: ") != parts[2].npos &&
-           (has_any_word(code, reporters_) ? output_.contains(parts[2])
-                                           : ('\n' + output_).contains('\n' + parts[2]));
+  static bool is_constant(const std::string& name) {
+    return name.empty() || compiled_patterns().constant.match(name);
   }
 
-  // Returns true if a `FAIL:` line accounts for the `condition` of branch `index`: that calls a
-  // function with such a line, reads its result, or is the condition of a line nearby.
-  bool is_reported(std::size_t index, const std::string& condition) const {
-    constexpr std::size_t kDistanceMax = 2;
-    if (all_[index].has(check_patterns().failure_text) && all_[index].is_conditional()) return true;
-    Words names = names_in(condition);
-    std::erase_if(names, [this](const std::string& name) { return flags_.contains(name); });
-    const auto is_result = [this](const std::string& name) {
-      return reporters_.contains(name) || results_.contains(name);
+  // Returns true if `expression` reads only constants and flags, or a count of successes.
+  bool is_derived(const std::string& expression) const {
+    const Words names = names_in(expression);
+    const auto counts_successes = [this](const std::string& name) {
+      return compiled_patterns().success.match(name) && is_counted(name);
     };
-    if (std::ranges::any_of(names, is_result)) return true;
-    const std::size_t begin = index - std::min(index, kDistanceMax);
-    const std::size_t end = std::min(index + kDistanceMax + 1, all_.size());
-    return std::ranges::any_of(
-        std::span(all_).subspan(begin, end - begin), [&](const Branch& each) {
-          const std::string text = text_of(each),
-                            code = (each.is_conditional() ? each.header : "") + ' ' + text;
-          const bool has_choice = text.contains('?') || !each.is_conditional();
-          const bool is_same =
-              literals_agree(condition, code) && std::ranges::includes(names_in(code), names);
-          return each.function == all_[index].function && each.has(check_patterns().failure_text) &&
-                 (names.empty() ? has_choice : is_same);
-        });
+    return std::ranges::any_of(names, counts_successes) ||
+           std::ranges::all_of(names, [this](const std::string& name) {
+             return is_constant(name) || flags_.contains(name) || returns_code_.contains(name);
+           });
   }
 
-  // Returns true if `code` has the quoted texts of `condition`.
-  static bool literals_agree(const std::string& condition, const std::string& code) {
-    const std::vector<std::string> pieces = split_at(condition, '"');
-    for (std::size_t i = 1; i < pieces.size(); i += 2) {
-      if (!code.contains(pieces[i])) return false;
+  bool is_counted(const std::string& name) const {
+    return std::ranges::any_of(steps_, [&](const Step& each) {
+      return each.text.contains(name + "++") || each.text.contains("++" + name) ||
+             each.text.contains(name + " += 1");
+    });
+  }
+
+  // Returns the value with which step `index` may contribute to the exit code, if any.
+  std::optional<std::string> failure_value(std::size_t index) const {
+    const Step& step = steps_[index];
+    const bool may_have_ended =
+        step.function == "main" ? index >= reached_ : later_functions_.contains(step.function);
+    if (const std::optional<std::string> result = result_of(step)) {
+      const std::string code = *result == "EXIT_FAILURE" ? "1" : *result == "-1" ? "255" : *result;
+      const bool is_other =
+          has_only_word_characters(code, "_") && is_constant(code) && code != std::to_string(code_);
+      return may_have_ended && !is_other ? result : std::nullopt;
     }
-    return true;
+    if (compiled_patterns().jump.match(step.text) && returns_code_.contains(step.function) &&
+        may_have_ended)
+      return "1";
+    const auto write = write_in(step.text);
+    if (!write || !flags_.contains(write->first)) return std::nullopt;
+    const bool is_zero = compiled_patterns().zero.match(write->second).has_value();
+    const bool is_counter = step.text.contains('+');
+    if (is_counter || is_zero == compiled_patterns().success.match(write->first).has_value() ||
+        !is_derived(write->second))
+      return write->second;
+    return std::nullopt;
   }
 
-  // An exit outside main() requires a call after the last text that the program has printed.
-  bool may_have_ended_at(std::size_t index) const {
-    const std::string& function = all_[index].function;
-    if (function == "main") return index >= reached_;
-    return has_any_word(
-        unreached_, functions_with([&](const Branch& each) { return each.function == function; }));
+  // Returns true if a `FAIL:` line accounts for `expression`, the condition or the value of step
+  // `index`. The line may be in its branch, in a function that it calls, or in a neighbor that
+  // tests the same, as in `puts(ok ? "PASS" : "FAIL"); if (!ok) ++failed;`.
+  bool is_reported(std::size_t index, const std::string& expression) const {
+    constexpr std::size_t kDistanceMax = 3;
+    const Step& own = steps_[index];
+    const Words names = names_in(expression);
+    const bool has_reporter = has_line(own.branch) || has_any(names_in(own.branch), reporters_);
+    if ((has_reporter && (own.is_conditional || own.function != "main")) ||
+        has_any(names, reporters_))
+      return true;
+    if (expression != own.condition && is_derived(expression)) return false;
+    const auto is_result = [this](const std::string& name) {
+      return results_.contains(name) && !flags_.contains(name);
+    };
+    if (std::ranges::any_of(names, is_result) ||
+        (!expression.empty() && is_derived(expression) && has_any(names, flags_)))
+      return true;
+    const std::size_t begin = index - std::min(index, kDistanceMax);
+    for (std::size_t i = begin; i < std::min(index + kDistanceMax + 1, steps_.size()); ++i) {
+      const Step& each = steps_[i];
+      if (each.function != own.function || !has_line(each.text)) continue;
+      const auto write = write_in(own.text);
+      const bool is_success =
+          write && compiled_patterns().success.match(write->first) && own.text.contains('+');
+      const bool is_read = write && !own.is_conditional && i > index &&
+                           names_in(each.condition + ' ' + each.text).contains(write->first);
+      if (is_read || (is_success && i > index && each.condition.empty()) ||
+          tests_same(expression, each))
+        return true;
+    }
+    return false;
   }
 
-  const std::string& output_;
-  std::vector<Branch> all_;
-  Words reporters_;          // The functions that may print a `FAIL:` line.
-  Words printers_;           // Those that may print anything.
-  Words flags_;              // The variables that decide the exit code.
-  Words results_;            // The variables that hold the results of reporters.
-  std::size_t reached_ = 0;  // The last branch of main() whose text is in the output.
-  std::string unreached_;    // The code of main() after that text.
+  // Returns true if `step` has all names, numbers and quoted texts of `condition`.
+  static bool tests_same(const std::string& condition, const Step& step) {
+    Words wanted = words_in(' ' + condition);
+    std::erase_if(wanted, [](const std::string& word) {
+      return word.empty() || word == "if" || word == "else";
+    });
+    const bool has_choice = !step.is_conditional || step.condition.empty();
+    return !wanted.empty() &&
+           std::ranges::includes(
+               words_in(' ' + step.condition + ' ' + (has_choice ? step.text : "")), wanted);
+  }
+
+  // Returns true if `output_` has a line with all words of the first quoted text of `code`, or
+  // nothing if that has no words.
+  std::optional<bool> has_printed(const std::string& code) const {
+    static const LogPattern text("\"(([^\"\\\\]|\\\\.)*)\""),
+        value("%[-0-9.l*]*[a-z]|\\{[^}]*}|\\\\.|FAIL(ED)?|[^A-Za-z]");
+    Words words(std::from_range,
+                split_at(value.replace_all(text.match(code).value_or(""), " "), ' '));
+    std::erase_if(words, [](const std::string& word) { return word.size() < 3; });
+    if (words.empty()) return std::nullopt;
+    return std::ranges::any_of(
+        output_, [&](const Words& line) { return std::ranges::includes(line, words); });
+  }
+
+  // Returns true if the branch of `step` has a message that the output lacks.
+  bool has_not_run(const Step& step) const {
+    const bool prints = is_message(step.branch) || has_any(names_in(step.branch), printers_);
+    if (!prints || (!step.is_conditional && step.function == "main")) return false;
+    return !has_printed(step.branch).value_or(has_other_output_);
+  }
+
+  // Sets the members that describe how far the program has come.
+  void find_progress() {
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      const Step& each = steps_[i];
+      if (each.function != "main" || i > end_) continue;
+      const bool is_check = has_line(each.text) || has_any(names_in(each.text), reporters_);
+      const bool is_shown =
+          (is_check || is_message(each.text)) && has_printed(each.text).value_or(false);
+      later_functions_.merge(names_in(each.condition + ' ' + each.text));
+      if (!is_shown) continue;
+      reached_ = i;
+      later_functions_.clear();
+      if (is_check && each.is_conditional && result_of({"main", "", true, each.branch, ""}))
+        end_ = i + 1;
+    }
+    for (std::size_t count = 0; count != later_functions_.size();) {
+      count = later_functions_.size();
+      for (const auto& [function, names] : names_) {
+        if (later_functions_.contains(function)) later_functions_.insert_range(names);
+      }
+    }
+  }
+
+  const int code_;
+  const std::vector<Step> steps_;
+  std::vector<Words> output_;           // The words of each line.
+  bool has_other_output_ = false;       // A line is neither a failed nor a passed check.
+  std::map<std::string, Words> names_;  // Those that each function uses.
+  Words reporters_;                     // The functions that may print a `FAIL:` line.
+  Words printers_;                      // Those that may print anything.
+  Words returns_code_ = {"main"};       // Those whose result is the exit code.
+  Words flags_;                         // The variables that decide the exit code.
+  Words results_;                       // The variables that hold the results of reporters.
+  std::size_t reached_ = 0;             // The last step of main() whose text is in the output.
+  std::size_t end_ = SIZE_MAX;          // The exit that follows that text, if any.
+  Words later_functions_;               // Those that may have run after that text.
 };
 
 }  // namespace
 
-std::optional<std::string> unreported_check(const std::string& source,
-                                            const std::string& known_line,
-                                            const std::string& output, int code) {
-  const CompiledChecks checks(source, output);
-  return checks.stops_at(known_line) ? std::nullopt : checks.find(code);
+std::optional<std::string> unreported_check(const std::string& source, const std::string& output,
+                                            int code) {
+  return CompiledChecks(source, output, code).find();
 }
 
 }  // namespace ordeal::tools

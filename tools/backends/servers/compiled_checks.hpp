@@ -7,11 +7,10 @@
 
 namespace ordeal::tools {
 
-/// Returns the condition of a check that has no `FAIL:` line, and that may have contributed to the
-/// exit `code`. `source` is one of CompiledSource::programs. It has printed `output`, which
-/// contains `known_line`.
-std::optional<std::string> unreported_check(const std::string& source,
-                                            const std::string& known_line,
-                                            const std::string& output, int code);
+/// Returns a statement that has no `FAIL:` line, and that may have contributed to the exit `code`.
+/// `source` is one of CompiledSource::programs, and has printed `output`. It is not parsed
+/// completely, so the result only chooses between a pass and an inconclusive run.
+std::optional<std::string> unreported_check(const std::string& source, const std::string& output,
+                                            int code);
 
 }  // namespace ordeal::tools

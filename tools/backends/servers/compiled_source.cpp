@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include "tools/backends/servers/command_programs.hpp"
 #include "tools/backends/servers/script_expressions.hpp"
@@ -38,27 +39,45 @@ bool has_main(const std::string& text) {
   return text.contains("main") && definition.match(text);
 }
 
-// Adds the headers that `main` includes with their implementations, or the files of its package.
+// Adds the headers that `main` includes, even indirectly, with their implementations. Also adds the
+// files of its package, and its neighbors that print `FAIL:` lines.
 std::string with_used_files(const Path& main, const Sources& sources) {
-  const std::string& own = sources.at(main);
-  std::string text;
-  for (const auto& [path, other] : sources) {
-    const std::string stem = path.stem();
-    const bool is_included = own.contains('"' + stem + ".h") || own.contains('/' + stem + ".h");
-    const bool is_in_package = path.parent_path() == main.parent_path() &&
-                               contains({".go", ".rs", ".java"}, path.extension().string());
-    if ((is_included || is_in_package) && !has_main(other)) text += other + '\n';
-  }
-  return text + own;
-}
-
-std::string without_block_comments(std::string text) {
-  for (std::size_t at = 0; (at = text.find("/*", at)) != text.npos; ++at) {
-    const std::size_t line = text.rfind('\n', at) + 1;
-    const bool is_quoted = std::ranges::count(text.substr(line, at - line), '"') % 2 == 1;
-    if (!is_quoted) text.replace(at, std::min(text.find("*/", at), text.size()) + 2 - at, " ");
+  std::string text = sources.at(main);
+  std::set<Path> used;
+  for (std::size_t count = SIZE_MAX; count != used.size();) {
+    count = used.size();
+    for (const auto& [path, other] : sources) {
+      const std::string stem = path.stem(), type = path.extension();
+      const bool is_included = text.contains('"' + stem + ".h") || text.contains('/' + stem + ".h");
+      const bool is_neighbor = path.parent_path() == main.parent_path() &&
+                               (contains({".go", ".rs", ".java"}, type) ||
+                                (!type.starts_with(".h") && other.contains("FAIL")));
+      if ((is_included || is_neighbor) && !used.contains(path) && !has_main(other)) {
+        used.insert(path);
+        text.insert(0, other + '\n');
+      }
+    }
   }
   return text;
+}
+
+std::string without_comments(const std::string& text) {
+  std::string code;
+  for (std::size_t i = 0, end = 0; i < text.size(); i = end) {
+    end = i + 1;
+    if (text.compare(i, 2, "//") == 0) {
+      end = std::min(text.find('\n', i), text.size());
+    } else if (text.compare(i, 2, "/*") == 0) {
+      end = std::min(text.find("*/", i + 2), text.size()) + 2;
+    } else {
+      const bool is_quote = text[i] == '"' || text[i] == '\'';
+      while (is_quote && end < text.size() && text[end] != text[i] && text[end] != '\n')
+        end += text[end] == '\\' ? 2 : 1;
+      end += std::size_t{is_quote};
+      code += text.substr(i, end - i);
+    }
+  }
+  return code;
 }
 
 std::string normalized(const std::string& source) {
@@ -66,7 +85,7 @@ std::string normalized(const std::string& source) {
       macro("^ *# *define +([A-Za-z_][A-Za-z0-9_]*\\([^)]*\\))(.*)"), quoting(" #");
   std::string text;
   for (const std::string& line :
-       split_at(continuation.replace_all(without_block_comments(source), " "), '\n')) {
+       split_at(continuation.replace_all(without_comments(source), " "), '\n')) {
     const std::vector<std::string> parts = macro.groups(line);
     text += (parts.empty() ? line : parts[1] + " { " + quoting.replace_all(parts[2], " ") + " }") +
             '\n';
@@ -76,13 +95,18 @@ std::string normalized(const std::string& source) {
 
 std::string executable_of(const sim::process::ExecutedProgram& program,
                           const FileReader& read_file) {
-  if (program.arguments.empty() || !program.arguments.front().contains('/')) return "";
-  Path folder = ".";
+  const std::string name = program.arguments.empty() ? "" : program.arguments.front();
+  Path working_folder = ".";
+  std::vector<std::string> folders = {"."};
   for (const std::string& variable : program.environment) {
-    if (variable.starts_with("PWD=")) folder = variable.substr(4);
+    if (variable.starts_with("PWD=")) working_folder = variable.substr(4);
+    if (variable.starts_with("PATH=") && !name.contains('/'))
+      folders = split_at(variable.substr(5), ':');
   }
-  const std::string& path = program.arguments.front();
-  return read_file(folder / path).or_else([&] { return read_file(path); }).value_or("");
+  for (const std::string& folder : folders) {
+    if (auto contents = read_file(working_folder / folder / name)) return *contents;
+  }
+  return read_file(name).value_or("");
 }
 
 }  // namespace

@@ -14,8 +14,9 @@ namespace ordeal::tools {
 using FolderLister = std::function<std::vector<sim::process::ListedFile>(const std::string& path)>;
 
 struct CompiledSource {
-  /// The text of each program that fits equally well: its main file after the files that it uses.
-  /// Macros have become functions, and there are no block comments.
+  /// The text of each program that has the message, and whose name fits the executable best: its
+  /// main file after the files that it uses. Macros have become functions, and there are no
+  /// comments.
   std::vector<std::string> programs = {};
   bool is_missing = false;  ///< The executable has the message, but no source does.
 };

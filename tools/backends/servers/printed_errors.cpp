@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <span>
+#include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -23,13 +24,16 @@ bool is_transient(const std::string& line) {
       "attempt[ =#]+[0-9]|ignoring|continuing");
   static const LogPattern silence(
       "timed out|etimedout|unreachable|timeout ?(error|exception|exceeded|expired|of [0-9]|after)|"
-      "(: |\\(|due to |code = )(timeout|unavailable)|"
-      "(request|read|write|connect|connection|socket|operation|call|rpc|i/o|gateway|host|network|"
-      "server|service|database|db|peer|temporarily|[0-9])( (is|was))?[ ._]?(timeout|unavailable)");
+      "code = unavailable|(: |\\(|due to |50[234] |(request|read|write|connect|connection|socket|"
+      "operation|call|rpc|i/"
+      "o|gateway|host|network|server|service|database|db|peer|backend|upstream|"
+      "cache|redis|temporarily)( (is|was))?[ ._]?)(timeout|unavailable)($|[^ a-z]| "
+      "(while|on|for|from|in) )");
   static const LogPattern response(
-      "waiting for (an? |the )?(response|reply|connection|server|headers)"),
+      "waiting for (an? |the )?(response|reply|connection|server|headers|[^ ]+:[0-9]+)"),
       verdict(
-          "(^| )(expected|should|must|still|never|waiting for|did not|within|giving up|gave up) ");
+          "(^| )(expected|want|should|must|still|never|waiting for|did not|within|giving up|gave "
+          "up) ");
   const std::string text = lower_case(line);
   return (error.match(text) ||
           (silence.match(text) && !verdict.match(response.replace_all(text, "")))) &&
@@ -93,6 +97,9 @@ std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
     if (!cause.suffix.empty() && std::ranges::none_of(causes, is_same)) causes.push_back(cause);
   }
   if (causes.size() == 1) causes.clear();
+  // An exit code that counts the errors would have been 1 for each alone.
+  if (status.code > 1 && std::cmp_equal(status.code, errors.size()))
+    return causes_after(errors, {1});
   return causes;
 }
 
@@ -100,8 +107,10 @@ std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
 
 std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output,
                                       const LinePredicate& is_recorded) {
-  static const std::array<LogPattern, 3> forms = {
+  static const std::array<LogPattern, 4> forms = {
       LogPattern("^([-0-9TZ:.,+ ]* )?\\[?(ERROR|[Ee]rror)[]:] *[A-Za-z]"),
+      LogPattern("^(\\[?[0-9][-0-9TZ:.,+/ ]*]? ([-|] )?([^ ]+ ([-|] )?)?)?\\[?(ERROR|CRITICAL)[] "
+                 "]|level\"?[=:] ?\"?(error|ERROR)"),
       LogPattern("^[^ ]+:[0-9]+: .*([Cc]heck|CHECK|[Aa]ssert|ASSERT|[Ee]xpect).* fail"),
       LogPattern("^[^ +].*( is wrong| mismatch:|[Ee]xpected .*(got|but|found|actual))|^[Ww]rong ")};
   if (status.code == 0) return {};

@@ -156,7 +156,9 @@ void RetriedSteps::on_child_exit(const sim::process::ChildExit& child) {
   if (!step.failed_checks.empty()) {
     const ScriptSource source = source_of(script);
     const bool may_be_job = step.program.name.empty() || step.program.ignores_interrupt;
-    if (source.discards_status_of(step.program) || source.overlooks_failure_of(step.program) ||
+    // If make succeeds nevertheless, it has ignored the error.
+    if (is_make(script.program.name) || source.discards_status_of(step.program) ||
+        source.overlooks_failure_of(step.program) ||
         (may_be_job && source.discards_status_of_jobs()))
       script.lost_checks.insert_range(step.failed_checks);
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_reports.hpp"
@@ -34,6 +35,15 @@ std::set<std::string> name_words(const std::string& text) {
   return words;
 }
 
+// Returns e.g. "check total" for the line "PASS: total (9)", or for "FAIL: total (8)" if
+// `is_failed`.
+std::string line_step(const std::string& line, bool is_failed) {
+  static const LogPattern passed("^[[ ]*(PASS|PASSED|ok|OK)[]:-]* +(- )?([A-Za-z][^(:,0-9]*)"),
+      failed("^[[ ]*(FAIL|FAILED)[]:-]* +(- )?([A-Za-z][^(:,0-9]*)");
+  const std::vector<std::string> parts = (is_failed ? failed : passed).groups(line);
+  return parts.empty() ? "" : "check " + parts[3].substr(0, parts[3].find_last_not_of(' ') + 1);
+}
+
 }  // namespace
 
 void ScriptChecks::on_program_start(const sim::process::ExecutedProgram& program, int process) {
@@ -52,9 +62,12 @@ void ScriptChecks::read_lines(std::string_view bytes, int writer) {
   static const LogPattern skip("(^|[^a-z] |\\[)(SKIP|[Ss]kip)"),
       total("[Ss]kipped[:=]? *[0-9]|[0-9] [Ss]kipped");
   const auto has = [&](const char* text) { return bytes.contains(text); };
-  if (!has("FAIL") && !has("SKIP") && !has("kip")) return;
+  if (!has("FAIL") && !has("SKIP") && !has("kip") && !has("PASS") && !has("ok") && !has("OK"))
+    return;
   for (const std::string& line : visible_lines(bytes)) {
     if (is_failed_check(line)) add_failed_check(line, writer);
+    if (const std::string step = line_step(line, is_failed_check(line)); !step.empty())
+      steps_.insert(step);
     if (skip.match(line) && !total.match(line)) skip_lines_.push_back(line);
   }
 }
@@ -75,6 +88,13 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
   if (script.parent != 0) entry->second.push_back(step_name(script.program));
   if (const std::string step = checking_step(writer, line); !step.empty())
     entry->second.push_back(step);
+  const std::string text = programs_.source_of(script).text();
+  if (entry->second.empty() && has_success_message(text))
+    line_steps_[entry->first] = line_step(line, true);
+  // Another failure may end the script before a check that runs no program.
+  for (const auto& [cause, step] : line_steps_) {
+    if (failed_.size() > 1 && !step.empty()) failed_[cause] = {step};
+  }
 }
 
 // Returns an empty string if there is none. A utility often only filters the output of the program

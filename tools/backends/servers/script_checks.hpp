@@ -23,10 +23,12 @@ class ScriptChecks {
   void on_output(std::string_view bytes, int process, bool is_visible);
   void on_child_exit(const sim::process::ChildExit& child);
 
-  /// Returns the step_name() of each program that has begun.
+  /// Returns the step_name() of each program that has begun, and "check NAME" for each printed
+  /// result.
   const std::set<std::string>& steps() const { return steps_; }
   /// Returns, by the cause of each `FAIL:` line, the step_name() of its script and of the program
-  /// whose result it reports. Either may be missing.
+  /// whose result it reports. Either may be missing. If both are and another check has failed too,
+  /// it is the line that the script prints if the check passes.
   const std::map<std::string, std::vector<std::string>>& failed_checks() const { return failed_; }
   /// Returns the announced skips that may concern the check `cause`; see GuardedTest::skips. If the
   /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
@@ -49,6 +51,7 @@ class ScriptChecks {
   std::map<int, Process> running_;
   std::set<std::string> steps_;
   std::map<std::string, std::vector<std::string>> failed_;
+  std::map<std::string, std::string> line_steps_;  // By cause, for the checks without programs.
   std::vector<std::string> skip_lines_;
 };
 

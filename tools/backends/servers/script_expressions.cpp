@@ -48,9 +48,14 @@ bool has_failure_message(const std::string& text, const std::string& line) {
   return false;
 }
 
+bool has_success_message(const std::string& text) {
+  static const LogPattern success(
+      "(^|[\"' [])(ok|OK|PASS|[Pp]ass|✓)[^\"'\n]*[$%{]|\"(ok|OK|PASS)[:\"]");
+  return success.match(text).has_value();
+}
+
 bool has_other_message(const std::string& text, const std::string& part) {
-  static const LogPattern message("^[^#]*(echo|[Pp]rint|puts|log)"),
-      success("(^|[\"' [])(ok|OK|PASS|[Pp]ass|✓)[^\"']*[$%{]|\"(ok|OK|PASS)[:\"]");
+  static const LogPattern message("^[^#]*(echo|[Pp]rint|puts|log)");
   constexpr std::string_view kDelimiters(";\n\0", 3);
   const bool is_executable = text.contains('\0');
   bool has_part = false, has_success = false;
@@ -58,7 +63,7 @@ bool has_other_message(const std::string& text, const std::string& part) {
     end = std::min(text.find_first_of(kDelimiters, begin), text.size());
     if (end - begin < 4) continue;
     const std::string piece = text.substr(begin, end - begin);
-    has_success = has_success || success.match(piece);
+    has_success = has_success || has_success_message(piece);
     if (piece.contains("FAIL") || !piece.contains(part)) continue;
     if (is_executable || message.match(piece)) return true;
     has_part |= !piece.contains('#');
@@ -76,7 +81,9 @@ std::vector<std::string> searched_parts(const std::string& statement, const std:
   for (auto found = operand.groups(rest); !found.empty(); found = operand.groups(rest)) {
     const std::string pattern = found[1] + found[2] + found[4];
     for (const std::string& piece : split_at(wildcard.replace_all(pattern, "\n"), '\n')) {
-      if (line.contains(piece) && word.match(mark.replace_all(piece, ""))) parts.push_back(piece);
+      const std::size_t at = lower_case(line).find(lower_case(piece));
+      if (at != line.npos && word.match(mark.replace_all(piece, "")))
+        parts.push_back(line.substr(at, piece.size()));
     }
     rest.erase(0, rest.find(found[0]) + found[0].size());
   }

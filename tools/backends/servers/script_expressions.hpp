@@ -25,6 +25,9 @@ struct MessageText {
 /// executable, may have printed the `FAIL:` line `line`.
 bool has_failure_message(const std::string& text, const std::string& line);
 
+/// Returns true if `text` has a message such as `PASS: $name`.
+bool has_success_message(const std::string& text);
+
 /// Returns true if a program may print `part` outside a `FAIL:` line: a message has it, or a
 /// message of success has a variable that may hold it. `text` is as above, and may include its
 /// arguments.

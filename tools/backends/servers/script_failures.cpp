@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -244,14 +245,27 @@ void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
         return !own->suffix.empty() && each.suffix == own->suffix && each.site == own->site;
       });
     };
-    if (std::ranges::none_of(causes, is_same)) causes.push_back(step.exit);
+    const auto same = std::ranges::find_if(causes, is_same);
+    if (same == causes.end()) {
+      causes.push_back(step.exit);
+    } else if (same->suffix == step.exit.suffix && step.status.signal == 0) {
+      same->cause = step.exit.cause;  // See printed_errors().
+    }
   }
+}
+
+std::string recipe_line_name(const sim::process::ExecutedProgram& program) {
+  const std::vector<std::string>& arguments = program.arguments;
+  const bool is_script =
+      arguments.size() == 3 && arguments[1].starts_with('-') && arguments[1].ends_with('c');
+  return request_name(is_script ? sim::process::ExecutedProgram{"", split_at(arguments[2], ' ')}
+                                : program);
 }
 
 std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host) {
   const auto make = is_make(child.parent_name) ? host.find_process(child.parent) : std::nullopt;
   if (!make) return std::nullopt;
-  Recipe recipe;
+  Recipe recipe{.line = recipe_line_name(child.program)};
   for (const std::string& variable : child.program.environment) {
     if (variable.starts_with(kTargetVariable) && variable != kTargetVariable)
       recipe.target = failed_target(variable.substr(kTargetVariable.size()), make->folder);

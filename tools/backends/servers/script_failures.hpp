@@ -78,10 +78,14 @@ using FailedSteps = std::map<std::string, FailedStep>;
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
 
 struct Recipe {
-  ExitCause target;                        ///< The cause that the failure of its target has.
-  std::vector<std::string> prerequisites;  ///< The causes for its prerequisites.
-  FailedSteps steps;                       ///< Those because of which the current line has failed.
+  std::string line;                             ///< The recipe_line_name() of the current line.
+  ExitCause target = {};                        ///< The cause that the failure of its target has.
+  std::vector<std::string> prerequisites = {};  ///< The causes for its prerequisites.
+  FailedSteps steps = {};  ///< Those because of which the current line has failed.
 };
+
+/// Returns the first words of the line of a recipe that make has run as `program`.
+std::string recipe_line_name(const sim::process::ExecutedProgram& program);
 
 /// Returns the recipe of which `child` of `host` is a line, if any.
 std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host);

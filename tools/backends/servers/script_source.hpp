@@ -34,8 +34,8 @@ class ScriptSource {
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
   /// still stop there, by `set -e` or an exception.
   bool discards_status_of(const sim::process::ExecutedProgram& step) const;
-  /// Returns true if the script notes a failure of `step` for its exit code, as in `step || rc=1`.
-  bool records_failure_of(const sim::process::ExecutedProgram& step) const;
+  /// Counts the statements that note a failure of `step` for the exit code, as in `step || rc=1`.
+  std::size_t count_records_of(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script requires `step` to fail wherever it runs it, as in `! step` or
   /// `if step; then exit 1; fi`.
   bool expects_failure_of(const sim::process::ExecutedProgram& step) const;
@@ -133,6 +133,9 @@ class ScriptSource {
   bool is_job_tested(std::size_t call) const;
   bool overwrites_status(std::size_t call, const std::set<std::size_t>& calls) const;
   bool decides_repetition(std::size_t call, const std::set<std::size_t>& calls) const;
+
+  // In script_source_searches.cpp.
+  bool has_consequence(std::size_t index) const;
 
   // In script_source_checks.cpp.
   void find_branches();

@@ -9,7 +9,6 @@
 #include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
-#include "tools/backends/servers/source_branches.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -361,31 +360,6 @@ std::optional<std::string> ScriptSource::exit_message(const std::string& output)
     }
   }
   return std::nullopt;
-}
-
-std::vector<std::string> ScriptSource::checked_parts_of(const std::string& line) const {
-  static const LogPattern search(
-      "grep |^\\[|^test |==|=~|(^|[^a-z] |assert |if )(not )?in "
-      "|re\\.(search|match)|assertIn|with\\(");
-  Words searchers;
-  for (const Statement& each : statements_) {
-    if (!each.function.empty() && search.match(without_literals(each.source)))
-      searchers.insert(each.function);
-  }
-  std::vector<std::string> parts;
-  for (std::size_t i = 0; i < statements_.size(); ++i) {
-    const Statement& own = statements_[i];
-    const std::string code = without_literals(own.source);
-    const std::string next = i + 1 < statements_.size() ? statements_[i + 1].text : "exit $?";
-    const bool is_discarded = own.connector.empty()
-                                  ? own.keyword.empty() && own.function.empty() && !is_python_ &&
-                                        !stops_at_errors() && !next.contains("$?") &&
-                                        !own.text.contains("$(")
-                                  : own.connector == "||" && (next == "true" || next == ":");
-    if (!is_discarded && (search.match(code) || has_any_word(code, searchers)))
-      parts.append_range(searched_parts(own.source, line));
-  }
-  return parts;
 }
 
 }  // namespace ordeal::tools

@@ -18,9 +18,8 @@ struct BranchPatterns {
   LogPattern declaration{"^(const|let|var|my|local) "};
   LogPattern comparison{"^([$@]?[A-Za-z_][A-Za-z0-9_.]*) *[+|&]*= .*(==|!=| [<>]=? | eq | ne )"};
   LogPattern message{
-      "[Pp]rint|puts|say |warn|echo |console\\.|std(out|err)|STD(OUT|ERR)|log|perror|c(out|err) "
-      "*<<|"
-      "panic|errx?\\("};
+      "[Pp]rint|console\\.|std(out|err)|STD(OUT|ERR)|c(out|err) *<<|"
+      "(^|[^A-Za-z])(f?puts|say|warnx?|echo|log|logger|perror|panic|errx)([^A-Za-z]|$)"};
 };
 
 const BranchPatterns& branch_patterns() {
@@ -121,7 +120,8 @@ class BranchSplitter {
   std::vector<bool> brackets_;  // For each open bracket, whether it begins a block.
   std::string function_;
   std::size_t function_depth_ = 0;
-  std::size_t begin_ = 0;  // The rest describes the current statement.
+  // The rest describes the current statement.
+  std::size_t begin_ = 0;
   std::size_t indentation_ = 0;
   std::string header_;
   bool is_open_ = false;  // It may join the last branch.
@@ -148,12 +148,15 @@ std::optional<FlagUpdate> update_of(const Branch::Statement& statement) {
   const std::vector<std::string> parts = branch_patterns().update.groups(statement.text);
   if (parts.empty() || branch_patterns().declaration.match(statement.text)) return std::nullopt;
   const std::size_t offset = statement.text.rfind(parts[0]) + parts[1].size();
-  return FlagUpdate{parts[4] + parts[5], statement.begin + offset, parts[2].size(),
-                    parts[7] == "0" || parts[7] == "false"};
+  return FlagUpdate{parts[4] + parts[5], statement.begin + offset, parts[2].size()};
 }
 
 std::string compared_into(const Branch::Statement& statement) {
   return branch_patterns().comparison.match(statement.text).value_or("");
+}
+
+bool is_message(const std::string& code) {
+  return branch_patterns().message.match(code).has_value();
 }
 
 std::string without_literals(const std::string& code) {

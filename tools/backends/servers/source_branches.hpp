@@ -40,14 +40,16 @@ void split_branches(const std::string& text, std::size_t part, std::vector<Branc
 struct FlagUpdate {
   std::string variable;
   std::size_t begin = 0, size = 0;  ///< Its range in the source.
-  bool is_reset = false;            ///< The value is 0 or false.
 };
 
-/// Returns nothing for a declaration of a script.
+/// Returns nothing for a declaration such as `let x = 0`.
 std::optional<FlagUpdate> update_of(const Branch::Statement& statement);
 
 /// Returns the variable to which `statement` assigns a comparison, or an empty string.
 std::string compared_into(const Branch::Statement& statement);
+
+/// Returns true if `code` calls a function that prints.
+bool is_message(const std::string& code);
 
 /// Removes the quoted texts from `code`.
 std::string without_literals(const std::string& code);

@@ -18,6 +18,10 @@ bool is_standard_utility(const sim::process::ExecutedProgram& program) {
          (program.arguments.empty() || !program.arguments.front().starts_with("./"));
 }
 
+bool compares(const sim::process::ExecutedProgram& program) {
+  return contains({"diff", "cmp", "grep"}, program.name);
+}
+
 void append_tail(std::string& text, std::string_view bytes) {
   constexpr std::size_t kTailBytes = 64 << 10;
   if (text.size() > 2 * kTailBytes) text.erase(0, text.size() - kTailBytes);
@@ -81,6 +85,12 @@ FailedSteps StepFailures::fatal(ExitStatus status) const {
   return steps;
 }
 
+std::map<std::string, std::string> StepFailures::recorded_steps() const {
+  std::map<std::string, std::string> names;
+  for (const auto& [id, process] : running_) names.insert_range(process.step_names);
+  return names;
+}
+
 bool StepFailures::is_passed_on(ExitStatus status) const {
   return std::ranges::any_of(running_, [&](auto& each) { return each.second.passes_on(status); });
 }
@@ -107,6 +117,7 @@ void StepFailures::on_output(std::string_view bytes, int process, bool is_visibl
   for (const auto& [cause, step] : std::exchange(writer.latest, {})) {
     writer.failures.erase(cause);
     writer.recorded_exits.erase(cause);
+    writer.step_names.erase(cause);
   }
 }
 
@@ -163,7 +174,7 @@ std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExi
     if (!step.has_redirected_output && !step.has_failed_check)
       running_[script].unnoticed_crashes.emplace(cause, failure);
   }
-  running_[script].has_recorded_failure |= source.records_failure_of(called);
+  running_[script].has_recorded_failure |= source.count_records_of(called) > 0;
   const bool is_step = !is_standard_utility(child.program) &&
                        (is_make(caller.program.name) || is_shell_utility(caller.program.name));
   // A program that goes on after a `FAIL:` line, and then crashes, has a second bug.
@@ -178,22 +189,32 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   const CommandPrograms::Process& caller = *programs_.find(script);
   Process& parent = running_[script];
   parent.has_failed_check |= step.has_failed_check && !child.status.is_success();
+  if (!child.status.is_success() && is_make(caller.program.name))
+    parent.step_names.emplace(recipe_line_name(child.program), recipe_line_name(child.program));
   if ((child.status.is_success() && failed_tests_.empty()) ||
       !is_shell_utility(caller.program.name) ||
-      (is_standard_utility(called) && !runs_scripts(called.name)) || called.ignores_interrupt)
+      (is_standard_utility(called) && !runs_scripts(called.name) && !compares(called)) ||
+      called.ignores_interrupt)
     return;
   const std::string name = request_name(called);
   failed_tests_.erase(name);
   if (child.status.is_success()) return;
   const ScriptSource source = programs_.source_of(caller);
-  const bool is_test = is_test_step(called) && !source.expects_failure_of(called);
+  const bool is_test =
+      !compares(called) && is_test_step(called) && !source.expects_failure_of(called);
   if (is_test && (source.overlooks_failure_of(called) || source.discards_status_of(called)))
     failed_tests_.insert(name);
   if (step.has_failed_check) return;
-  const std::string cause = exit_cause(child.status, "").cause + " of " + name;
+  std::string cause = exit_cause(child.status, "").cause + " of " + name;
   if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
     parent.lost.emplace(cause, step_named(cause, child.status, ""));
-  if (!source.records_failure_of(called)) return;
+  const std::size_t records = source.count_records_of(called);
+  if (records == 0) return;
+  // Two comparisons may have one name, as do those of pipes and of numbered files.
+  const auto [first, is_new] = parent.recorded_arguments.emplace(cause, called.arguments);
+  if (!is_new && compares(called) && (records > 1 || first->second != called.arguments))
+    cause += " (again)";
+  parent.step_names.emplace(cause, name);
   parent.recorded_exits.emplace(cause, step_named(cause, child.status, step.output));
   if (!source.fails_silently_with(called)) parent.latest = {{cause, {}}};
 }

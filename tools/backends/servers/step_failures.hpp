@@ -37,6 +37,9 @@ class StepFailures {
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
+  /// Returns the names of the failed steps that the command has recorded for its exit code, or of
+  /// the failed lines of its recipes. The key of each is its name in fatal(), if it has one there.
+  std::map<std::string, std::string> recorded_steps() const;
   /// Returns true if the command's `status` only passes one of those on.
   bool is_passed_on(sim::process::ExitStatus status) const;
 
@@ -49,7 +52,9 @@ class StepFailures {
     FailedSteps unnoticed_crashes;       // Those of `lost` that no message of it can concern.
     FailedSteps latest;                  // Those of its last step, until a `FAIL:` line names them.
     FailedSteps recorded_exits;
-    FailedSteps lost;  // They count only if it succeeds.
+    std::map<std::string, std::vector<std::string>> recorded_arguments;  // By their causes.
+    std::map<std::string, std::string> step_names;  // Likewise, and those of make.
+    FailedSteps lost;                               // They count only if it succeeds.
     bool has_redirected_output = false;
     bool has_failed_check = false;
     bool has_recorded_failure = false;

@@ -131,6 +131,8 @@ class TestRunner final : public DeploymentPhase {
                  sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution, const TestOutput& output);
   void note_ignored_guarded_step(const Execution& execution, bool has_runner);
+  void locate_exit(const Execution& execution, FailedSteps& steps,
+                   std::vector<ExitCause>& causes) const;
   void add_failed_steps(const Execution& execution, sim::process::ExitStatus status,
                         TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,

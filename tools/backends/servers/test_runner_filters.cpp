@@ -82,7 +82,33 @@ void TestRunner::add_failed_steps(const Execution& execution, sim::process::Exit
     std::erase_if(output.script_causes,
                   [](const ExitCause& each) { return !each.is_step && each.site.empty(); });
   }
-  add_steps(output.script_causes, execution.failed_steps.fatal(status));
+  FailedSteps steps = execution.failed_steps.fatal(status);
+  locate_exit(execution, steps, output.script_causes);
+  add_steps(output.script_causes, steps);
+}
+
+// An exit code or a target says nothing about the step that has failed, so that step is its site.
+// If several have failed, only those that an entry names keep this key, and leave `steps`.
+void TestRunner::locate_exit(const Execution& execution, FailedSteps& steps,
+                             std::vector<ExitCause>& causes) const {
+  const auto is_bare = [](const ExitCause& each) {
+    return each.site.empty() && (each.is_step ? is_target_cause(each.cause) : each.suffix.empty());
+  };
+  const std::map<std::string, std::string> names = execution.failed_steps.recorded_steps();
+  if (std::ranges::count_if(causes, is_bare) != 1) return;
+  const auto bare = std::ranges::find_if(causes, is_bare);
+  if (names.size() == 1) return void(bare->site = names.begin()->second);
+  const auto is_known = [&](const std::string& site) {
+    return control_.failures().is_known(execution.test->name, {"", bare->cause, site});
+  };
+  std::vector<ExitCause> known;
+  for (const auto& [cause, name] : names) {
+    if (is_known(name) && !is_known("") && cause.ends_with(name) && steps.erase(cause) > 0)
+      known.push_back({bare->cause, name, "", bare->is_step});
+  }
+  if (known.empty()) return;
+  causes.erase(bare);
+  causes.append_range(known);
 }
 
 }  // namespace ordeal::tools

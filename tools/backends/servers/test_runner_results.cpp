@@ -8,6 +8,7 @@
 #include "tools/backends/supervisor/message_pattern.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -327,10 +328,10 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
 void TestRunner::note_exit(const Execution& execution, const ExitCause& exit, ExitStatus status) {
   const std::string& name = execution.test->name;
   ControlFacts::Command& facts = control_.control_facts().commands[name];
-  const bool has_message = !exit.suffix.empty() || !exit.site.empty();
+  const bool has_message = !exit.suffix.empty() || count_locations(exit.site) > 0;
   facts.exit_messages.insert(has_message ? last_line(execution.output) : "");
   facts.has_known_exit |=
-      control_.failures().is_known(name, {"", exit_cause(status, "").cause, ""});
+      control_.failures().is_known(name, {"", exit_cause(status, "").cause, exit.site});
 }
 
 // Reports each failed test, and the command itself unless they explain its end. Returns true if all

@@ -156,7 +156,10 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child, const std::optiona
   target.has_failed_prerequisite |= std::ranges::any_of(recipe->prerequisites, [this](auto& each) {
     return has_target_failed(each) || has_failed_prerequisite(each);
   });
-  return has_failed ? mask_recipe(*recipe, output) : code;
+  if (!has_failed) return code;
+  const std::optional<int> masked_code = mask_recipe(*recipe, output);
+  if (masked_code) note_failed_line(*recipe, child, target);
+  return masked_code;
 }
 
 std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& process) {
@@ -199,6 +202,7 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
 std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::string& output) {
   constexpr ExitStatus kStatusOfMake{2};
   std::vector<ExitCause> causes = {recipe.target};
+  causes.front().site = recipe.line;
   if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
     causes.push_back(std::move(exit));
   FailedSteps steps = recipe.steps;

@@ -157,6 +157,7 @@ class TestSteps {
   struct Target {
     bool has_failed = false;
     bool has_failed_prerequisite = false;
+    std::vector<ExitCause> failed_lines;
   };
 
   struct Step {
@@ -167,6 +168,7 @@ class TestSteps {
   static bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests);
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
+  void note_failed_line(const Recipe& recipe, const sim::process::ChildExit& child, Target& target);
   void note_compiled_checks(const Process& process, const std::set<std::string>& known_lines,
                             int code);
   void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);

@@ -152,6 +152,15 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
     silent_check_ = source.silent_check(status ? status->code : -1, script.output);
 }
 
+// An entry for a target covers one line of its recipe. Without a site it does not say which, so
+// each of several lines has a key of its own.
+void TestSteps::note_failed_line(const Recipe& recipe, const ChildExit& child, Target& target) {
+  if (!is_known_({"", recipe.target.cause, ""})) return;
+  target.failed_lines.push_back(
+      {exit_cause(child.status, "").cause + " of " + recipe.line, "", "", true});
+  if (target.failed_lines.size() > 1) masked_causes_.append_range(target.failed_lines);
+}
+
 // If a summary or the exit `code` counts the failures, it shows whether all of them have a line.
 void TestSteps::note_compiled_checks(const Process& process,
                                      const std::set<std::string>& known_lines, int code) {
@@ -165,7 +174,7 @@ void TestSteps::note_compiled_checks(const Process& process,
       find_compiled_source(process.program, *known, read_file_, list_folder_);
   if (source.is_missing) program_without_source_ = step_name(process.program);
   for (const std::string& text : source.programs) {
-    if (!silent_check_) silent_check_ = unreported_check(text, *known, process.output, code);
+    if (!silent_check_) silent_check_ = unreported_check(text, process.output, code);
   }
 }
 

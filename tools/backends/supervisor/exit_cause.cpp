@@ -159,12 +159,15 @@ bool calls_itself(const SourceFrame& frame, const SourceFrame& callee) {
 std::string caller_of(const SourceFrame& named, const std::vector<SourceFrame>& frames) {
   static const LogPattern column("^(.*:[0-9]+):[0-9]+$");
   const std::string last = named.location.substr(named.location.rfind(' ') + 1);
-  const auto callee = std::ranges::find(
+  static const LogPattern inline_code("^<(listcomp|dictcomp|setcomp|genexpr)>$");
+  auto callee = std::ranges::find(
       frames, last, [](const SourceFrame& each) { return short_location(each.location); });
+  while (callee != frames.end() && inline_code.match(callee->function)) ++callee;
   for (const SourceFrame& frame : std::ranges::subrange(callee, frames.end())) {
-    const bool is_recursive = &frame == &*callee || calls_itself(frame, *callee);
-    const std::optional<SourceFrame> caller = is_recursive ? std::nullopt : own_frame({frame});
-    if (caller) return column.match(caller->location).value_or(caller->location);
+    const bool is_decorator = frame.source.contains("(*a");
+    if (&frame == &*callee || calls_itself(frame, *callee) || is_decorator) continue;
+    if (const std::optional<SourceFrame> caller = own_frame({frame}))
+      return column.match(caller->location).value_or(caller->location);
   }
   return "";
 }
@@ -176,7 +179,9 @@ bool is_stack_overflow(const Traceback& traceback) {
 
 // A fault may cause such an error at any call, so its callers do not separate bugs.
 bool is_error_of_environment(const Traceback& traceback) {
-  static const LogPattern type("Connect|Timeout|URLError|OSError|^IOE|BrokenPipe|Socket|Memory"),
+  static const LogPattern type(
+      "^(Connect|Socket|BrokenPipe|URLError|OSError|IOE|(OutOf)?MemoryError)|Timeout(Error|"
+      "Exception)$"),
       message(
           "(^|[ :])(E(CONN[A-Z]+|PIPE|TIMEDOUT|NOSPC|IO)([ :,]|$)|fetch failed|socket hang up)"),
       module("/lib/python[0-9.]*/(socket|ssl|http/client)\\.py:");

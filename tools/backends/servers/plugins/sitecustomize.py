@@ -9,11 +9,12 @@ from posix import O_WRONLY, close, environ, getpid, write
 from posix import open as open_file
 
 CHANNEL = "/dev/.channel"
-SKIP_CALLS = ("skip", "skiptest", "importorskip")
-SKIP_DECORATORS = ("skip", "skipif", "skipunless", "xfail", "expectedfailure")
 NO_REASONS = ("", "Skipped", "Skipped: unconditional skip")
 INITIAL_ENVIRONMENT = dict(environ)
-ENVIRONMENT_NAMES = {"os", "sys", "platform", "shutil", "importlib", "hasattr", "True", "False"}
+ENVIRONMENT_NAMES = set(
+    "os sys platform shutil importlib util environ get getenv name version_info system machine geteuid which find_spec "
+    "startswith lower hasattr True False".split()
+)
 # The process that is running tests. The runs that its tests make themselves are not reported.
 running_process = None
 has_run = False
@@ -61,65 +62,103 @@ def report_run(run):
             report_uncaught_exception(sys.excepthook)
 
 
-def find_skips(definition):
-    """Returns each skip in the syntax tree of a test or a class, with the code that decides on it."""
-    import ast
+class SkipSource(object):
+    """Finds the skips of a module's tests that depend only on the environment of the process."""
 
+    by_path = {}
+
+    def __init__(self, path):
+        import ast
+        from linecache import getlines
+
+        self.ast = ast
+        tree = ast.parse("".join(getlines(path)))
+        self.definitions = {}  # The functions and classes by their qualified names.
+        for outer in tree.body:
+            self.definitions[getattr(outer, "name", None)] = outer
+            for each in outer.body if isinstance(outer, ast.ClassDef) else ():
+                self.definitions["%s.%s" % (outer.name, getattr(each, "name", ""))] = each
+        names = [each for each in ast.walk(tree) if isinstance(each, ast.Name)]
+        written = [each.id for each in names if isinstance(each.ctx, ast.Store)]
+        assignments = [(getattr(each.targets[0], "id", ""), each) for each in tree.body if isinstance(each, ast.Assign)]
+        self.constants = dict((name, each.value) for name, each in assignments if written.count(name) == 1)
+        files = [vars(each).get("__file__") or "" for each in list(sys.modules.values()) if type(each) is type(sys)]
+        lines = [line for each in files if each.endswith(".py") and "/lib/python" not in each for line in getlines(each)]
+        self.assigned_variables = "".join(line.partition("] = ")[0] for line in lines if "environ[" in line and "] = " in line)
+
+    @staticmethod
     def name_of(node):
         node = getattr(node, "func", node)
         return getattr(node, "attr", getattr(node, "id", "")).lower()
 
-    def add_block(statements, conditions):
+    @staticmethod
+    def literal_of(node):
+        value = vars(node).get("value", vars(node).get("s"))
+        return value if isinstance(value, str) else ""
+
+    def decorators_of(self, definition):
+        """Returns each decorator that skips, with the code that decides on it."""
+        skips = []
+        for each in definition.decorator_list:
+            each = self.constants.get(getattr(each, "id", None), each)
+            if self.name_of(each) in ("skip", "skipif", "skipunless", "xfail", "expectedfailure"):
+                named = [word.value for word in getattr(each, "keywords", ()) if word.arg == "condition"]
+                conditions = [] if self.name_of(each) == "skip" else getattr(each, "args", [])[:1] + named
+                texts = filter(None, map(self.literal_of, conditions))  # pytest evaluates a string.
+                skips.append((each, conditions + [self.ast.parse(text) for text in texts]))
+        return skips
+
+    def calls_in(self, statements, conditions):
+        """Likewise, for each call."""
+        skips = []
         for each in statements:
             call = getattr(each, "value", getattr(each, "exc", None))
-            if isinstance(each, ast.If):
+            if isinstance(each, self.ast.If):
                 for block in (each.body, each.orelse):
-                    add_block(block, conditions + [each.test])
-            elif name_of(call) in SKIP_CALLS:
+                    skips += self.calls_in(block, conditions + [each.test])
+            elif self.name_of(call) in ("skip", "skiptest"):
                 skips.append((call, conditions))
-            if any(isinstance(node, ast.Return) for node in ast.walk(each)):
+            else:  # E.g. in an `except` clause.
+                skips += [(node, [each]) for node in self.ast.walk(each) if self.name_of(node) in ("skip", "skiptest")]
+            if any(isinstance(node, self.ast.Return) for node in self.ast.walk(each)):
                 conditions = conditions + [each]
+        return skips
 
-    skips = []
-    for each in definition.decorator_list:
-        if name_of(each) in SKIP_DECORATORS:
-            named = [word.value for word in getattr(each, "keywords", ()) if word.arg == "condition"]
-            conditions = [] if name_of(each) == "skip" else getattr(each, "args", [])[:1] + named
-            texts = [literal_of(node) for node in conditions]  # pytest evaluates a string.
-            skips.append((each, conditions + [ast.parse(text) for text in texts if text]))
-    if not isinstance(definition, ast.ClassDef):
-        add_block(definition.body, [])
-    return skips
+    def has_reason(self, call, reason):
+        texts = list(filter(None, map(self.literal_of, self.ast.walk(call))))
+        return any(text in reason for text in texts) if texts else reason in NO_REASONS
+
+    def is_independent(self, tree):
+        for node in self.ast.walk(tree):
+            name, text = getattr(node, "id", getattr(node, "attr", "os")), self.literal_of(node)
+            if name in self.constants and isinstance(node, self.ast.Name):
+                if not self.is_independent(self.constants[name]):
+                    return False
+            elif name not in ENVIRONMENT_NAMES or text and text in self.assigned_variables:
+                return False
+            elif environ.get(text.encode()) != INITIAL_ENVIRONMENT.get(text.encode()):
+                return False
+        return True
+
+    @classmethod
+    def report(cls, function, reason, is_by_decorator):
+        """Sends the event `independent` if that describes the skip of the test `function`."""
+        try:
+            path = sys.modules[function.__module__].__file__
+            source = cls.by_path.get(path) or cls.by_path.setdefault(path, cls(path))
+            owner = function.__qualname__.rpartition(".")[0]
+            names = [function.__qualname__] + ([owner] if is_by_decorator else [owner + ".setUp"])
+            definitions = [source.definitions[each] for each in names if each and each in source.definitions]
+            find = source.decorators_of if is_by_decorator else lambda each: source.calls_in(each.body, [])
+            skips = [code for each in definitions for call, code in find(each) if source.has_reason(call, reason)]
+            if "could not import" in reason or skips and all(map(source.is_independent, sum(skips, []))):
+                send("independent")
+        except Exception:  # The test has no source, or has replaced a module.
+            pass
 
 
-def literal_of(node):
-    value = vars(node).get("value", vars(node).get("s"))
-    return value if isinstance(value, str) else None
-
-
-def report_independent_skip(function, owner, reason):
-    """Sends the event `independent` if the skip with this reason depends only on the environment
-    with which the process has started."""
-    try:
-        import ast
-        from inspect import getsource
-        from textwrap import dedent
-
-        def has_reason(call):
-            texts = [text for text in map(literal_of, ast.walk(call)) if text]
-            return any(reason.endswith(text) for text in texts) if texts else reason in NO_REASONS
-
-        def is_independent(node):
-            variable = (literal_of(node) or "").encode()
-            is_unchanged = environ.get(variable) == INITIAL_ENVIRONMENT.get(variable)
-            return getattr(node, "id", "os") in ENVIRONMENT_NAMES and is_unchanged
-
-        trees = [ast.parse(dedent(getsource(each))).body[0] for each in (function, owner) if each]
-        skips = [conditions for tree in trees for call, conditions in find_skips(tree) if has_reason(call)]
-        if skips and all(is_independent(node) for each in sum(skips, []) for node in ast.walk(each)):
-            send("independent")
-    except Exception:  # The test has no source, or has replaced a module.
-        pass
+def has_skip_decorator(*definitions):
+    return any(getattr(each, "__unittest_skip__", False) for each in definitions)
 
 
 class KnownPytestFailures(object):
@@ -266,9 +305,21 @@ class PytestPlugin(object):
         if report.skipped and report.when == "setup" and {"skip", "skipif"} & set(report.keywords):
             send("disabled")
         if kind == "skipped":
-            reason = report.longrepr[-1] if isinstance(report.longrepr, tuple) else getattr(report, "wasxfail", "")
-            report_independent_skip(getattr(item, "function", None), getattr(item, "cls", None), reason)
+            self.report_skip(item, report)
         self.send(kind, report.nodeid, report.location)
+
+    def report_skip(self, item, report):
+        function = getattr(item, "function", None)
+        if hasattr(report, "wasxfail") or not isinstance(report.longrepr, tuple):
+            return SkipSource.report(function, getattr(report, "wasxfail", ""), True)
+        evaluate = getattr(sys.modules.get("_pytest.skipping"), "evaluate_skip_marks", None)
+        try:  # The marks are evaluated again, because the report does not say whether one has applied.
+            is_marked = report.when == "setup" and evaluate(item) is not None
+        except BaseException:
+            is_marked = False
+        is_by_decorator = is_marked or has_skip_decorator(getattr(item, "cls", None), function)
+        if is_by_decorator or report.when == "call":  # Otherwise a fixture has skipped the test.
+            SkipSource.report(function, report.longrepr[-1], is_by_decorator)
 
     def pytest_runtestloop(self, session):
         outcome = yield
@@ -390,10 +441,10 @@ class ResultObserver(object):
     def send(self, kind, test, skip_reason):
         if kind != "failed":
             method = getattr(test, getattr(test, "_testMethodName", ""), None)
-            if kind == "skipped" and any(getattr(each, "__unittest_skip__", False) for each in (test, method)):
+            if kind == "skipped" and has_skip_decorator(test, method):
                 send("disabled")
             if kind == "skipped":
-                report_independent_skip(method, type(test), skip_reason)
+                SkipSource.report(method, skip_reason, has_skip_decorator(test, method) or not skip_reason)
             return send("skipped" if is_never_awaited(test) else kind, *describe_unittest(test))
         send("error" if test is self.last_failed else kind, *describe_unittest(test))
         if self.last_failed is None and getattr(self.result, "failfast", False):
