@@ -1392,6 +1392,23 @@ plan_then_own_check_of_server:
       def test_a(): pass
   expect: pass
 
+fixture_skips_beside_mark_that_does_not_apply:
+  source: a fixture probes the service of a test that a variable can also turn off
+  nodes: *web
+  faults: [{at: 0s, pause: web, for: 100ms}]
+  command: /usr/bin/python3 -m pytest
+  files:
+    client.py: *client
+    test_a.py: |
+      import client, os, pytest
+      @pytest.fixture
+      def web():
+          if client.get() != "healthy": pytest.skip("no service")
+      @pytest.mark.skipif(os.getenv("OFFLINE") == "1", reason="no service")
+      def test_a(web): assert False
+      def test_b(): pass
+  expect: inconclusive
+
 plan_that_uses_server_at_exit:
   source: a client library says goodbye to its server when the dry run exits
   nodes: *web

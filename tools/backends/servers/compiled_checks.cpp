@@ -15,6 +15,8 @@ struct CompiledPatterns {
   // Group 1 is the variable without its object, 2 is the operator and 3 the value.
   LogPattern assignment{"([A-Za-z_][A-Za-z0-9_]*)\\)? *(\\+\\+|[:+|&]?=)([^=][^,(]*(\\(.*)?|$)"};
   LogPattern increment{"\\+\\+[(*]*([A-Za-z_0-9]+(\\.|->))*([A-Za-z_][A-Za-z0-9_]*)"};
+  LogPattern insertion{
+      "([A-Za-z_][A-Za-z0-9_]*)(\\.|->)(push_back|emplace_back|insert|push|add)\\("};
   LogPattern size{"\\.(size|len|length|empty|is_empty|isEmpty)\\(\\)"};
   LogPattern object{"[A-Za-z_][A-Za-z0-9_]*(\\.|->|::)"};
   LogPattern success{
@@ -32,6 +34,14 @@ const CompiledPatterns& compiled_patterns() {
 Words names_in(const std::string& code) {
   return words_in(' ' + compiled_patterns().object.replace_all(
                             compiled_patterns().size.replace_all(without_literals(code), ""), ""));
+}
+
+// Returns the runs of at least three letters in `text`.
+Words letters_in(const std::string& text) {
+  static const LogPattern other("[^A-Za-z]+");
+  Words words(std::from_range, split_at(other.replace_all(text, " "), ' '));
+  std::erase_if(words, [](const std::string& word) { return word.size() < 3; });
+  return words;
 }
 
 // One statement, with the facts of its branch.
@@ -82,6 +92,8 @@ std::vector<Step> steps_in(const std::string& source) {
 // Returns the variable that `text` changes, and the value that it adds or assigns.
 std::optional<std::pair<std::string, std::string>> write_in(const std::string& text) {
   const std::string code = without_literals(text);
+  if (const auto container = compiled_patterns().insertion.match(code))
+    return std::pair(*container, std::string("1"));
   if (const auto parts = compiled_patterns().assignment.groups(code); !parts.empty())
     return std::pair(parts[1], parts[2] == "++" ? "1" : parts[3]);
   const std::vector<std::string> parts = compiled_patterns().increment.groups(code);
@@ -95,7 +107,7 @@ class CompiledChecks {
   CompiledChecks(const std::string& source, const std::string& output, int code)
       : code_(code), steps_(steps_in(source)) {
     for (const std::string& line : split_at(output, '\n')) {
-      output_.push_back(words_in(line));
+      output_.push_back(letters_in(line));
       has_other_output_ |=
           !line.empty() && !has_line(line) && !line.contains("PASS") && !has_word(line, "ok");
     }
@@ -296,10 +308,8 @@ class CompiledChecks {
   // nothing if that has no words.
   std::optional<bool> has_printed(const std::string& code) const {
     static const LogPattern text("\"(([^\"\\\\]|\\\\.)*)\""),
-        value("%[-0-9.l*]*[a-z]|\\{[^}]*}|\\\\.|FAIL(ED)?|[^A-Za-z]");
-    Words words(std::from_range,
-                split_at(value.replace_all(text.match(code).value_or(""), " "), ' '));
-    std::erase_if(words, [](const std::string& word) { return word.size() < 3; });
+        value("%[-0-9.l*]*[a-z]|\\{[^}]*}|\\\\.|FAIL(ED)?");
+    const Words words = letters_in(value.replace_all(text.match(code).value_or(""), " "));
     if (words.empty()) return std::nullopt;
     return std::ranges::any_of(
         output_, [&](const Words& line) { return std::ranges::includes(line, words); });

@@ -12,6 +12,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr const char* kLineStep = "check ";
+
 // The other utilities prepare a check, or clean up after it.
 bool may_perform_check(const std::string& name) {
   static const LogPattern reader("^(\\[|[gm]?awk|cat|cmp|diff|grep|head|sed|stat|tail|test|wc)$");
@@ -35,13 +37,14 @@ std::set<std::string> name_words(const std::string& text) {
   return words;
 }
 
-// Returns e.g. "check total" for the line "PASS: total (9)", or for "FAIL: total (8)" if
-// `is_failed`.
-std::string line_step(const std::string& line, bool is_failed) {
-  static const LogPattern passed("^[[ ]*(PASS|PASSED|ok|OK)[]:-]* +(- )?([A-Za-z][^(:,0-9]*)"),
-      failed("^[[ ]*(FAIL|FAILED)[]:-]* +(- )?([A-Za-z][^(:,0-9]*)");
-  const std::vector<std::string> parts = (is_failed ? failed : passed).groups(line);
-  return parts.empty() ? "" : "check " + parts[3].substr(0, parts[3].find_last_not_of(' ') + 1);
+// Returns e.g. "check total" for the lines "PASS: total" and "FAIL: total (8)", or an empty string.
+std::string line_step(const std::string& line) {
+  static const LogPattern result("^[[ ]*(PASS|PASSED|ok|OK|FAIL|FAILED)[]:-]* +(- )?([A-Za-z].*)"),
+      details("( \\(|[:,] (expected|got|want)).*| +$");
+  const std::vector<std::string> parts = result.groups(line);
+  return parts.empty() || lower_case(line).contains("skip")
+             ? ""
+             : kLineStep + details.replace_all(parts[3], "");
 }
 
 }  // namespace
@@ -65,9 +68,8 @@ void ScriptChecks::read_lines(std::string_view bytes, int writer) {
   if (!has("FAIL") && !has("SKIP") && !has("kip") && !has("PASS") && !has("ok") && !has("OK"))
     return;
   for (const std::string& line : visible_lines(bytes)) {
+    (is_failed_check(line) ? steps_ : passed_lines_).insert(line_step(line));
     if (is_failed_check(line)) add_failed_check(line, writer);
-    if (const std::string step = line_step(line, is_failed_check(line)); !step.empty())
-      steps_.insert(step);
     if (skip.match(line) && !total.match(line)) skip_lines_.push_back(line);
   }
 }
@@ -90,11 +92,21 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
     entry->second.push_back(step);
   const std::string text = programs_.source_of(script).text();
   if (entry->second.empty() && has_success_message(text))
-    line_steps_[entry->first] = line_step(line, true);
-  // Another failure may end the script before a check that runs no program.
-  for (const auto& [cause, step] : line_steps_) {
-    if (failed_.size() > 1 && !step.empty()) failed_[cause] = {step};
-  }
+    line_steps_[entry->first] = line_step(line);
+}
+
+// Another failure may end the script before a check that runs no program. Its line then shows that
+// it has run, unless a second check has that name.
+std::optional<std::vector<std::string>> ScriptChecks::steps_of(const std::string& cause) const {
+  if (!failed_.contains(cause)) return std::nullopt;
+  const std::string line = line_steps_.contains(cause) ? line_steps_.at(cause) : "";
+  const bool is_needed = !line.empty() && failed_.size() > 1 && !passed_lines_.contains(line);
+  return is_needed ? std::vector{line} : failed_.at(cause);
+}
+
+bool ScriptChecks::has_run(const std::string& step) const {
+  return steps_.contains(step) || passed_lines_.contains(step) ||
+         (failed_.empty() && step.starts_with(kLineStep));
 }
 
 // Returns an empty string if there is none. A utility often only filters the output of the program

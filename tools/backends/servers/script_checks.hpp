@@ -3,6 +3,7 @@
 // a check that it skips, so only these programs show that the check still runs.
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -23,13 +24,12 @@ class ScriptChecks {
   void on_output(std::string_view bytes, int process, bool is_visible);
   void on_child_exit(const sim::process::ChildExit& child);
 
-  /// Returns the step_name() of each program that has begun, and "check NAME" for each printed
-  /// result.
-  const std::set<std::string>& steps() const { return steps_; }
-  /// Returns, by the cause of each `FAIL:` line, the step_name() of its script and of the program
-  /// whose result it reports. Either may be missing. If both are and another check has failed too,
-  /// it is the line that the script prints if the check passes.
-  const std::map<std::string, std::vector<std::string>>& failed_checks() const { return failed_; }
+  /// Returns the step_name() of the script of the `FAIL:` line with this `cause`, and of the
+  /// program whose result it reports. If both are missing, it may return "check NAME", which stands
+  /// for any line with a result of that check. Returns nothing if there has been no such line.
+  std::optional<std::vector<std::string>> steps_of(const std::string& cause) const;
+  /// Returns true if this result of steps_of(), from another run, has occurred.
+  bool has_run(const std::string& step) const;
   /// Returns the announced skips that may concern the check `cause`; see GuardedTest::skips. If the
   /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
   std::vector<std::string> skips_of(const std::string& cause, bool has_steps) const;
@@ -49,7 +49,7 @@ class ScriptChecks {
 
   const CommandPrograms& programs_;
   std::map<int, Process> running_;
-  std::set<std::string> steps_;
+  std::set<std::string> steps_, passed_lines_;
   std::map<std::string, std::vector<std::string>> failed_;
   std::map<std::string, std::string> line_steps_;  // By cause, for the checks without programs.
   std::vector<std::string> skip_lines_;

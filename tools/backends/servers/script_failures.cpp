@@ -8,7 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -254,18 +253,10 @@ void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
   }
 }
 
-std::string recipe_line_name(const sim::process::ExecutedProgram& program) {
-  const std::vector<std::string>& arguments = program.arguments;
-  const bool is_script =
-      arguments.size() == 3 && arguments[1].starts_with('-') && arguments[1].ends_with('c');
-  return request_name(is_script ? sim::process::ExecutedProgram{"", split_at(arguments[2], ' ')}
-                                : program);
-}
-
 std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host) {
   const auto make = is_make(child.parent_name) ? host.find_process(child.parent) : std::nullopt;
   if (!make) return std::nullopt;
-  Recipe recipe{.line = recipe_line_name(child.program)};
+  Recipe recipe;
   for (const std::string& variable : child.program.environment) {
     if (variable.starts_with(kTargetVariable) && variable != kTargetVariable)
       recipe.target = failed_target(variable.substr(kTargetVariable.size()), make->folder);

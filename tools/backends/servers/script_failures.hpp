@@ -77,15 +77,18 @@ using FailedSteps = std::map<std::string, FailedStep>;
 /// Appends the causes of `steps`, unless `causes` has them or their messages already.
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
 
-struct Recipe {
-  std::string line;                             ///< The recipe_line_name() of the current line.
-  ExitCause target = {};                        ///< The cause that the failure of its target has.
-  std::vector<std::string> prerequisites = {};  ///< The causes for its prerequisites.
-  FailedSteps steps = {};  ///< Those because of which the current line has failed.
+/// The failed line of a recipe.
+struct RecipeLine {
+  std::string name;      ///< That of its failed program, or else its first words.
+  bool is_test = false;  ///< It is named like a test.
 };
 
-/// Returns the first words of the line of a recipe that make has run as `program`.
-std::string recipe_line_name(const sim::process::ExecutedProgram& program);
+struct Recipe {
+  ExitCause target;                        ///< The cause that the failure of its target has.
+  std::vector<std::string> prerequisites;  ///< The causes for its prerequisites.
+  FailedSteps steps;                       ///< Those because of which the current line has failed.
+  RecipeLine line;                         ///< Set if that has failed.
+};
 
 /// Returns the recipe of which `child` of `host` is a line, if any.
 std::optional<Recipe> recipe_of(const sim::process::ChildExit& child, sim::process::Host& host);

@@ -20,6 +20,10 @@ std::string step_name(const sim::process::ExecutedProgram& program);
 /// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port.
 std::string request_name(const sim::process::ExecutedProgram& program);
 
+struct RecordCount {
+  std::size_t records, calls;
+};
+
 class ScriptSource {
  public:
   /// The source consists of the arguments of `interpreter` and the files that its process has read.
@@ -34,8 +38,8 @@ class ScriptSource {
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
   /// still stop there, by `set -e` or an exception.
   bool discards_status_of(const sim::process::ExecutedProgram& step) const;
-  /// Counts the statements that note a failure of `step` for the exit code, as in `step || rc=1`.
-  std::size_t count_records_of(const sim::process::ExecutedProgram& step) const;
+  /// Counts the calls of `step`, and those that note its failure, as in `step || rc=1`.
+  RecordCount count_records_of(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script requires `step` to fail wherever it runs it, as in `! step` or
   /// `if step; then exit 1; fi`.
   bool expects_failure_of(const sim::process::ExecutedProgram& step) const;

@@ -111,6 +111,11 @@ void StepFailures::on_output(std::string_view bytes, int process, bool is_visibl
   append_tail(writer.output, bytes);
   if (is_visible) append_tail(writer.visible_output, bytes);
   writer.has_redirected_output |= !is_visible;
+  if (bytes.contains("*** [") && writer.last_failure &&
+      !is_make(first_word(writer.last_failure->name))) {
+    for (const ExitCause& target : printed_failures(bytes))
+      target_lines_.emplace(target.cause, writer.last_failure->name);
+  }
   if (!bytes.contains("FAIL") || std::ranges::none_of(split_at(bytes, '\n'), is_failed_check))
     return;
   writer.has_failed_check = true;
@@ -129,6 +134,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   if (child.status.is_success()) lost_.insert_range(step.lost);
   const int script = programs_.owner_of(child.parent);
   if (script == 0) return {};
+  if (!child.status.is_success()) note_failure(child, step, script);
   const std::string& caller = programs_.find(script)->program.name;
   FailedSteps steps = fatal(step, child.id, child.status);
   if (!is_make(caller) && !is_shell_utility(caller))  // It interprets the errors itself.
@@ -156,6 +162,33 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   return steps;
 }
 
+// Make passes a line to a shell if it has several commands.
+void StepFailures::note_failure(const sim::process::ChildExit& child, const Process& step,
+                                int script) {
+  const bool is_of_make = is_make(programs_.find(script)->program.name);
+  if (!is_of_make && is_standard_utility(child.program) && !runs_scripts(child.program.name))
+    return;
+  sim::process::ExecutedProgram program = child.program;
+  const std::vector<std::string>& arguments = child.program.arguments;
+  const bool is_line =
+      arguments.size() == 3 && arguments[1].starts_with('-') && arguments[1].ends_with('c');
+  if (is_line) program.arguments = split_at(arguments[2], ' ');
+  const RecipeLine line = is_line && step.last_failure
+                              ? *step.last_failure
+                              : RecipeLine{request_name(program), is_test_step(program)};
+  running_[script].last_failure = line;
+  if (is_of_make) last_line_ = line;
+}
+
+void StepFailures::locate_targets(std::vector<ExitCause>& causes) const {
+  auto lines = target_lines_;
+  for (ExitCause& each : causes) {
+    const std::string target = each.cause.substr(0, each.cause.find(" in "));
+    if (each.is_step && lines.contains(target))
+      each.site = lines.extract(lines.lower_bound(target)).mapped();
+  }
+}
+
 // Returns the cause of the crash if that is a failure of its own. Any parent other than a shell or
 // `make` interprets the crash itself.
 std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExit& child,
@@ -174,11 +207,12 @@ std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExi
     if (!step.has_redirected_output && !step.has_failed_check)
       running_[script].unnoticed_crashes.emplace(cause, failure);
   }
-  running_[script].has_recorded_failure |= source.count_records_of(called) > 0;
+  running_[script].has_recorded_failure |= source.count_records_of(called).records > 0;
   const bool is_step = !is_standard_utility(child.program) &&
                        (is_make(caller.program.name) || is_shell_utility(caller.program.name));
   // A program that goes on after a `FAIL:` line, and then crashes, has a second bug.
-  const bool is_named = child.status.signal == SIGABRT && is_failed_check(last_line(step.output));
+  const bool is_named =
+      child.status.signal == SIGABRT && is_failed_check(tools::last_line(step.output));
   return is_step && !is_named ? std::optional(cause) : std::nullopt;
 }
 
@@ -189,8 +223,6 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   const CommandPrograms::Process& caller = *programs_.find(script);
   Process& parent = running_[script];
   parent.has_failed_check |= step.has_failed_check && !child.status.is_success();
-  if (!child.status.is_success() && is_make(caller.program.name))
-    parent.step_names.emplace(recipe_line_name(child.program), recipe_line_name(child.program));
   if ((child.status.is_success() && failed_tests_.empty()) ||
       !is_shell_utility(caller.program.name) ||
       (is_standard_utility(called) && !runs_scripts(called.name) && !compares(called)) ||
@@ -205,18 +237,20 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   if (is_test && (source.overlooks_failure_of(called) || source.discards_status_of(called)))
     failed_tests_.insert(name);
   if (step.has_failed_check) return;
-  std::string cause = exit_cause(child.status, "").cause + " of " + name;
+  const std::string cause = exit_cause(child.status, "").cause + " of " + name;
   if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
     parent.lost.emplace(cause, step_named(cause, child.status, ""));
-  const std::size_t records = source.count_records_of(called);
-  if (records == 0) return;
+  const auto [records, calls] = source.count_records_of(called);
+  if (records == 0 || (compares(called) && records < calls)) return;
   // Two comparisons may have one name, as do those of pipes and of numbered files.
   const auto [first, is_new] = parent.recorded_arguments.emplace(cause, called.arguments);
-  if (!is_new && compares(called) && (records > 1 || first->second != called.arguments))
-    cause += " (again)";
-  parent.step_names.emplace(cause, name);
-  parent.recorded_exits.emplace(cause, step_named(cause, child.status, step.output));
-  if (!source.fails_silently_with(called)) parent.latest = {{cause, {}}};
+  const bool is_other =
+      !is_new && compares(called) && (records > 1 || first->second != called.arguments);
+  const std::string suffix = is_other ? " (again)" : "";
+  parent.step_names.emplace(cause + suffix, name + suffix);
+  parent.recorded_exits.emplace(cause + suffix,
+                                step_named(cause + suffix, child.status, step.output));
+  if (!source.fails_silently_with(called)) parent.latest = {{cause + suffix, {}}};
 }
 
 }  // namespace ordeal::tools

@@ -37,8 +37,13 @@ class StepFailures {
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
-  /// Returns the names of the failed steps that the command has recorded for its exit code, or of
-  /// the failed lines of its recipes. The key of each is its name in fatal(), if it has one there.
+  /// Returns the line of a recipe that has failed last.
+  const RecipeLine& last_line() const { return last_line_; }
+  /// Sets the site of each target in `causes` to the name of the line at which make has reported
+  /// it.
+  void locate_targets(std::vector<ExitCause>& causes) const;
+  /// Returns the names of the failed steps that the command has recorded for its exit code, by
+  /// their keys in fatal().
   std::map<std::string, std::string> recorded_steps() const;
   /// Returns true if the command's `status` only passes one of those on.
   bool is_passed_on(sim::process::ExitStatus status) const;
@@ -53,8 +58,9 @@ class StepFailures {
     FailedSteps latest;                  // Those of its last step, until a `FAIL:` line names them.
     FailedSteps recorded_exits;
     std::map<std::string, std::vector<std::string>> recorded_arguments;  // By their causes.
-    std::map<std::string, std::string> step_names;  // Likewise, and those of make.
-    FailedSteps lost;                               // They count only if it succeeds.
+    std::map<std::string, std::string> step_names;                       // Likewise.
+    std::optional<RecipeLine> last_failure;  // Of a child other than a utility, or of any in make.
+    FailedSteps lost;                        // They count only if it succeeds.
     bool has_redirected_output = false;
     bool has_failed_check = false;
     bool has_recorded_failure = false;
@@ -66,12 +72,15 @@ class StepFailures {
   FailedSteps fatal(const Process& process, int id, sim::process::ExitStatus status) const;
   std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,
                                         int script);
+  void note_failure(const sim::process::ChildExit& child, const Process& step, int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
 
   const CommandPrograms& programs_;
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
   std::set<std::string> all_, failed_tests_;
   FailedSteps lost_;
+  RecipeLine last_line_;
+  std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.
 };
 
 }  // namespace ordeal::tools

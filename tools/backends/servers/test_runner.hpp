@@ -125,7 +125,7 @@ class TestRunner final : public DeploymentPhase {
   protocols::ViolationKey guarded_key() const;
   void check_guarded_test(const Execution& execution, TestOutput output, bool has_passed);
   void check_guarded_script(const Execution& execution);
-  void check_guarded_steps(const std::set<std::string>& steps);
+  void check_guarded_steps(const std::function<bool(const std::string&)>& has_run);
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_exit(const Execution& execution, const ExitCause& exit,
                  sim::process::ExitStatus status);

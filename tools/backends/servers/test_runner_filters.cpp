@@ -83,32 +83,29 @@ void TestRunner::add_failed_steps(const Execution& execution, sim::process::Exit
                   [](const ExitCause& each) { return !each.is_step && each.site.empty(); });
   }
   FailedSteps steps = execution.failed_steps.fatal(status);
+  execution.failed_steps.locate_targets(output.script_causes);
   locate_exit(execution, steps, output.script_causes);
   add_steps(output.script_causes, steps);
 }
 
-// An exit code or a target says nothing about the step that has failed, so that step is its site.
-// If several have failed, only those that an entry names keep this key, and leave `steps`.
+// An exit code says nothing about the steps that have failed, so each becomes a site of it, and
+// leaves `steps`. If an entry covers all sites, several steps keep their own causes instead.
 void TestRunner::locate_exit(const Execution& execution, FailedSteps& steps,
                              std::vector<ExitCause>& causes) const {
   const auto is_bare = [](const ExitCause& each) {
-    return each.site.empty() && (each.is_step ? is_target_cause(each.cause) : each.suffix.empty());
+    return !each.is_step && each.site.empty() && each.suffix.empty();
   };
   const std::map<std::string, std::string> names = execution.failed_steps.recorded_steps();
-  if (std::ranges::count_if(causes, is_bare) != 1) return;
   const auto bare = std::ranges::find_if(causes, is_bare);
-  if (names.size() == 1) return void(bare->site = names.begin()->second);
-  const auto is_known = [&](const std::string& site) {
-    return control_.failures().is_known(execution.test->name, {"", bare->cause, site});
-  };
-  std::vector<ExitCause> known;
-  for (const auto& [cause, name] : names) {
-    if (is_known(name) && !is_known("") && cause.ends_with(name) && steps.erase(cause) > 0)
-      known.push_back({bare->cause, name, "", bare->is_step});
-  }
-  if (known.empty()) return;
+  if (bare == causes.end() || names.empty()) return;
+  const std::string exit = bare->cause;
+  if (names.size() > 1 && control_.failures().is_known(execution.test->name, {"", exit, ""}))
+    return;
   causes.erase(bare);
-  causes.append_range(known);
+  for (const auto& [cause, name] : names) {
+    steps.erase(cause);
+    causes.push_back({exit, name});
+  }
 }
 
 }  // namespace ordeal::tools

@@ -151,7 +151,7 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
     if (test.result == ReportedTest::Result::failed && !std::ranges::contains(now.steps, name))
       now.steps.push_back(name);
   }
-  check_guarded_steps(steps);
+  check_guarded_steps([&](const std::string& step) { return steps.contains(step); });
   if (!output.has_failed(key) || now.namesakes == 0) return;
   const std::vector<std::string> files = observed.files_of(ReportedTest::Result::failed);
   std::optional<GuardedTest>& failed = control_.guarded_test();
@@ -180,17 +180,15 @@ void TestRunner::check_guarded_script(const Execution& execution) {
     guard_doubt_ = "a script prints that it skips a check, which may be \"" + cause +
                    "\"; if that is another one, add \"" + skip + "\" to guards.skips";
   }
-  check_guarded_steps(checks.steps());
-  if (const auto failed = checks.failed_checks().find(cause);
-      failed != checks.failed_checks().end() && !control_.guarded_test())
-    control_.guarded_test() = {.steps = failed->second,
-                               .skips = checks.skips_of(cause, !failed->second.empty())};
+  check_guarded_steps(std::bind_front(&ScriptChecks::has_run, &checks));
+  if (const auto steps = checks.steps_of(cause); steps && !control_.guarded_test())
+    control_.guarded_test() = {.steps = *steps, .skips = checks.skips_of(cause, !steps->empty())};
 }
 
-// `steps` are those that have run; see GuardedTest::steps.
-void TestRunner::check_guarded_steps(const std::set<std::string>& steps) {
+// See GuardedTest::steps.
+void TestRunner::check_guarded_steps(const std::function<bool(const std::string&)>& has_run) {
   for (const std::string& step : control_.failures().guarded_test.steps) {
-    if (!guard_doubt_ && !steps.contains(step))
+    if (!guard_doubt_ && !has_run(step))
       guard_doubt_ = '"' + step +
                      "\" has not run, although it was a part of the guarded check; if that check "
                      "no longer needs it, update guards.steps";

@@ -239,6 +239,7 @@ void TestRunner::on_child_exit(Execution& execution, const sim::process::ChildEx
   note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
   std::optional<Recipe> recipe = recipe_of(child, host);
   if (recipe) recipe->steps = steps;
+  if (recipe && !child.status.is_success()) recipe->line = execution.failed_steps.last_line();
   const std::optional<int> code =
       execution.steps->on_exit(child, recipe, execution.progress.failed_step());
   if (!code) return;

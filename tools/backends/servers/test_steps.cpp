@@ -202,7 +202,7 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
 std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::string& output) {
   constexpr ExitStatus kStatusOfMake{2};
   std::vector<ExitCause> causes = {recipe.target};
-  causes.front().site = recipe.line;
+  causes.front().site = recipe.line.name;
   if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
     causes.push_back(std::move(exit));
   FailedSteps steps = recipe.steps;

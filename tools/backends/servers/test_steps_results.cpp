@@ -152,12 +152,14 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
     silent_check_ = source.silent_check(status ? status->code : -1, script.output);
 }
 
-// An entry for a target covers one line of its recipe. Without a site it does not say which, so
-// each of several lines has a key of its own.
+// An entry for a target covers one test of its recipe. Without a site it does not say which, so
+// each of several has a key of its own. Other lines may fail because make has gone on.
 void TestSteps::note_failed_line(const Recipe& recipe, const ChildExit& child, Target& target) {
-  if (!is_known_({"", recipe.target.cause, ""})) return;
-  target.failed_lines.push_back(
-      {exit_cause(child.status, "").cause + " of " + recipe.line, "", "", true});
+  const std::string cause = exit_cause(child.status, "").cause + " of " + recipe.line.name;
+  if (!recipe.line.is_test || !is_known_({"", recipe.target.cause, ""}) ||
+      std::ranges::contains(target.failed_lines, cause, &ExitCause::cause))
+    return;
+  target.failed_lines.push_back({cause, "", "", true});
   if (target.failed_lines.size() > 1) masked_causes_.append_range(target.failed_lines);
 }
 

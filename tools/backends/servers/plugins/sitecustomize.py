@@ -302,8 +302,6 @@ class PytestPlugin(object):
         else:
             return
         item = self.unrun.pop(report.nodeid, None)
-        if report.skipped and report.when == "setup" and {"skip", "skipif"} & set(report.keywords):
-            send("disabled")
         if kind == "skipped":
             self.report_skip(item, report)
         self.send(kind, report.nodeid, report.location)
@@ -313,11 +311,13 @@ class PytestPlugin(object):
         if hasattr(report, "wasxfail") or not isinstance(report.longrepr, tuple):
             return SkipSource.report(function, getattr(report, "wasxfail", ""), True)
         evaluate = getattr(sys.modules.get("_pytest.skipping"), "evaluate_skip_marks", None)
-        try:  # The marks are evaluated again, because the report does not say whether one has applied.
-            is_marked = report.when == "setup" and evaluate(item) is not None
-        except BaseException:
-            is_marked = False
+        is_marked = report.when == "setup" and bool({"skip", "skipif"} & set(report.keywords))
+        if is_marked and evaluate and item:  # The report does not say whether a mark has applied.
+            conditions = [each.kwargs.get("condition", (each.args + (0,))[0]) for each in item.iter_markers("skipif")]
+            is_marked = any(isinstance(each, str) for each in conditions) or evaluate(item) is not None
         is_by_decorator = is_marked or has_skip_decorator(getattr(item, "cls", None), function)
+        if is_by_decorator:
+            send("disabled")
         if is_by_decorator or report.when == "call":  # Otherwise a fixture has skipped the test.
             SkipSource.report(function, report.longrepr[-1], is_by_decorator)
 
