@@ -53,18 +53,6 @@ struct Step {
   std::string branch;  // The texts of all statements under that condition.
 };
 
-// Returns the length of the `if (...)` or `else` with which `text` begins, or 0.
-std::size_t condition_size(const std::string& text) {
-  if (!text.starts_with("if ") && !text.starts_with("if(") && !text.starts_with("else if"))
-    return text.starts_with("else ") ? text.find(' ') : 0;
-  int depth = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    depth += int{text[i] == '('} - int{text[i] == ')'};
-    if (depth == 0 && text[i] == ')') return i + 1;
-  }
-  return 0;
-}
-
 std::vector<Step> steps_in(const std::string& source) {
   std::vector<Branch> branches;
   split_branches(source, 0, branches);

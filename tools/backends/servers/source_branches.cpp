@@ -89,7 +89,7 @@ class BranchSplitter {
   }
 
   void end_statement(std::size_t end, bool is_header = false) {
-    static const LogPattern bare_header("^(if|unless|elsif) [^(]|^else$|^(else )?if *\\(.*\\) *$"),
+    static const LogPattern bare_header("^(if|unless|elsif) [^(]|^else$"),
         has_body("exit|\\+\\+| [+|]?= |print|console\\.");
     const std::size_t begin = text_.find_first_not_of(" \t\r\n", std::exchange(begin_, end + 1));
     if (begin >= end) return;
@@ -99,7 +99,8 @@ class BranchSplitter {
     const std::size_t indentation = text_.find_first_not_of(" \t", line) - line;
     const std::size_t previous = std::exchange(indentation_, indentation);
     if (indentation < previous) header_.clear();
-    if (is_header || (bare_header.match(statement.text) && !has_body.match(statement.text))) {
+    if (is_header || condition_size(statement.text) == statement.text.size() ||
+        (bare_header.match(statement.text) && !has_body.match(statement.text))) {
       const bool continues_header = header_.starts_with("if ") && is_header &&
                                     text_.substr(line, begin - line).ends_with(header_ + "; ");
       header_ = (continues_header ? header_ + "; " : "") + statement.text;  // As in Go.
@@ -153,6 +154,17 @@ std::optional<FlagUpdate> update_of(const Branch::Statement& statement) {
 
 std::string compared_into(const Branch::Statement& statement) {
   return branch_patterns().comparison.match(statement.text).value_or("");
+}
+
+std::size_t condition_size(const std::string& text) {
+  if (!text.starts_with("if ") && !text.starts_with("if(") && !text.starts_with("else if"))
+    return text.starts_with("else ") ? text.find(' ') : 0;
+  int depth = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    depth += int{text[i] == '('} - int{text[i] == ')'};
+    if (depth == 0 && text[i] == ')') return i + 1;
+  }
+  return 0;
 }
 
 bool is_message(const std::string& code) {

@@ -48,6 +48,9 @@ std::optional<FlagUpdate> update_of(const Branch::Statement& statement);
 /// Returns the variable to which `statement` assigns a comparison, or an empty string.
 std::string compared_into(const Branch::Statement& statement);
 
+/// Returns the length of the `if (...)` or `else` with which `text` begins, or 0.
+std::size_t condition_size(const std::string& text);
+
 /// Returns true if `code` calls a function that prints.
 bool is_message(const std::string& code);
 

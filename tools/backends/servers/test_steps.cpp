@@ -157,8 +157,10 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child, const std::optiona
     return has_target_failed(each) || has_failed_prerequisite(each);
   });
   if (!has_failed) return code;
-  const std::optional<int> masked_code = mask_recipe(*recipe, output);
-  if (masked_code) note_failed_line(*recipe, child, target);
+  Recipe failed = *recipe;
+  if (!failed.line.is_test && target.known_line) failed.line = *target.known_line;
+  const std::optional<int> masked_code = mask_recipe(failed, output);
+  if (masked_code) note_failed_line(failed, child, target);
   return masked_code;
 }
 

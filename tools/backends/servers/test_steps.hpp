@@ -157,6 +157,7 @@ class TestSteps {
   struct Target {
     bool has_failed = false;
     bool has_failed_prerequisite = false;
+    std::optional<RecipeLine> known_line;  // It explains the later lines, other than tests.
     std::vector<ExitCause> failed_lines;
   };
 

@@ -156,6 +156,7 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
 // each of several has a key of its own. Other lines may fail because make has gone on.
 void TestSteps::note_failed_line(const Recipe& recipe, const ChildExit& child, Target& target) {
   const std::string cause = exit_cause(child.status, "").cause + " of " + recipe.line.name;
+  if (!target.known_line) target.known_line = RecipeLine{recipe.line.name};
   if (!recipe.line.is_test || !is_known_({"", recipe.target.cause, ""}) ||
       std::ranges::contains(target.failed_lines, cause, &ExitCause::cause))
     return;
