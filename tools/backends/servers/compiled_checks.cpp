@@ -50,6 +50,7 @@ struct Step {
   std::string condition;  // Empty for an `else`, and outside any condition.
   bool is_conditional;
   std::string text;    // Without the condition.
+  std::string loop;    // The header of the loop directly around it, if any.
   std::string branch;  // The texts of all statements under that condition.
 };
 
@@ -69,7 +70,11 @@ std::vector<Step> steps_in(const std::string& source) {
                                     : is_in_block ? branch.header
                                                   : "";
       steps.push_back({branch.function, condition == "else" ? "" : condition, is_conditional,
-                       each.text.substr(size), is_conditional ? all.substr(size) : each.text});
+                       each.text.substr(size),
+                       each.text.starts_with("for ") ? each.text.substr(0, each.text.find(')'))
+                       : branch.header.starts_with("for ") ? branch.header
+                                                           : "",
+                       is_conditional ? all.substr(size) : each.text});
       // A helper may return on success, and then print and record the failure.
       if (!is_conditional && branch.function != "main") steps.back().branch = all;
     }
@@ -102,6 +107,9 @@ class CompiledChecks {
     for (const Step& each : steps_)
       names_[each.function].merge(names_in(each.condition + ' ' + each.text));
     names_.erase("");
+    for (const Step& each : steps_) {
+      if (has_line(each.text) && !each.loop.contains(';')) listed_.merge(names_in(each.loop));
+    }
     reporters_ = callers_of([](const Step& each) { return has_line(each.text); });
     printers_ = callers_of([](const Step& each) { return is_message(each.text); });
     find_flags();
@@ -237,7 +245,8 @@ class CompiledChecks {
         may_have_ended)
       return "1";
     const auto write = write_in(step.text);
-    if (!write || !flags_.contains(write->first)) return std::nullopt;
+    if (!write || !flags_.contains(write->first) || listed_.contains(write->first))
+      return std::nullopt;
     const bool is_zero = compiled_patterns().zero.match(write->second).has_value();
     const bool is_counter = step.text.contains('+');
     if (is_counter || is_zero == compiled_patterns().success.match(write->first).has_value() ||
@@ -322,7 +331,7 @@ class CompiledChecks {
       if (!is_shown) continue;
       reached_ = i;
       later_functions_.clear();
-      if (is_check && each.is_conditional && result_of({"main", "", true, each.branch, ""}))
+      if (is_check && each.is_conditional && result_of({"main", "", true, each.branch, "", ""}))
         end_ = i + 1;
     }
     for (std::size_t count = 0; count != later_functions_.size();) {
@@ -343,6 +352,7 @@ class CompiledChecks {
   Words returns_code_ = {"main"};       // Those whose result is the exit code.
   Words flags_;                         // The variables that decide the exit code.
   Words results_;                       // The variables that hold the results of reporters.
+  Words listed_;                        // The containers whose elements get `FAIL:` lines.
   std::size_t reached_ = 0;             // The last step of main() whose text is in the output.
   std::size_t end_ = SIZE_MAX;          // The exit that follows that text, if any.
   Words later_functions_;               // Those that may have run after that text.
