@@ -79,7 +79,7 @@ void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
 
 /// The failed line of a recipe.
 struct RecipeLine {
-  std::string name;      ///< That of its failed program, or else its first words.
+  std::string name;      ///< The name of its failed program, or else its first words.
   bool is_test = false;  ///< It is named like a test.
 };
 

@@ -59,8 +59,9 @@ class StepFailures {
     FailedSteps recorded_exits;
     std::map<std::string, std::vector<std::string>> recorded_arguments;  // By their causes.
     std::map<std::string, std::string> step_names;                       // Likewise.
-    std::optional<RecipeLine> last_failure;  // Of a child other than a utility, or of any in make.
-    FailedSteps lost;                        // They count only if it succeeds.
+    // The last child that has failed. Utilities count only if this process is make.
+    std::optional<RecipeLine> last_failure;
+    FailedSteps lost;  // They count only if it succeeds.
     bool has_redirected_output = false;
     bool has_failed_check = false;
     bool has_recorded_failure = false;
