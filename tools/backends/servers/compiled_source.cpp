@@ -8,6 +8,7 @@
 #include "tools/backends/servers/command_programs.hpp"
 #include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {

@@ -18,11 +18,14 @@ struct ScriptEdit {
   bool operator==(const ScriptEdit&) const = default;
 };
 
-/// The edits that make the known checks of some scripts pass.
+/// The changes that make the known checks of some scripts pass.
 struct ForcedChecks {
   void add(const ForcedChecks& other);
+  std::size_t size() const { return edits.size() + steps.size(); }
 
   std::vector<ScriptEdit> edits = {};
+  /// The arguments of the steps whose failures the command does not see.
+  std::set<std::vector<std::string>> steps = {};
   /// If false, the edited scripts may fail as a consequence of the known bug. They may, for
   /// example, go on where the original ones have stopped.
   bool is_exact = true;
@@ -39,7 +42,8 @@ struct ControlFacts {
   struct Command {
     bool has_passed = false;       ///< At least once, apart from known failures.
     bool has_known_check = false;  ///< It has printed a known `FAIL:` line.
-    std::set<std::string> lines;   ///< The output of the executions that have.
+    bool has_known_error = false;  ///< It has a known message of another form, or a known step.
+    std::set<std::string> lines;   ///< The output of the executions that have either.
     /// The messages of its exits that no step explains, even if they are known. Empty for none.
     std::set<std::string> exit_messages;
     bool has_known_exit = false;  ///< A known entry accepts such an exit without any message.

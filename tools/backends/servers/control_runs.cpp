@@ -28,14 +28,14 @@ void drop_warning(const std::string& text, RunResult& result) {
   std::erase_if(result.warnings, [&](const auto& warning) { return warning.text == text; });
 }
 
-// Returns false if `options` has had all the edits of `facts`.
+// Returns false if `options` has had all the changes of `facts`.
 bool add_edits(const ControlFacts& facts, ControlOptions& options) {
   bool has_grown = false;
   for (const auto& [name, command] : facts.commands) {
     ForcedChecks& forced = options.forced_checks[name];
-    const std::size_t count = forced.edits.size();
+    const std::size_t count = forced.size();
     forced.add(command.forced);
-    has_grown |= forced.edits.size() > count;
+    has_grown |= forced.size() > count;
   }
   return has_grown;
 }
@@ -54,7 +54,10 @@ void settle_scripts(const Scenario& scenario, const ControlFacts& facts,
   }
   for (const auto& [name, own] : facts.commands) {
     const ControlFacts::Command& after = control.commands[name];
-    if (after.has_known_check || own.forced.edits.empty()) continue;
+    // A step may go on printing its error although the check with its `FAIL:` line passes.
+    const bool is_unforced =
+        after.has_known_check || (after.has_known_error && !own.has_known_check);
+    if (is_unforced || own.forced.size() == 0) continue;
     // A new message may come from the edit, or be a consequence of the known bug.
     const auto is_silent = [&](const std::string& message) {
       return message.empty() || own.lines.contains(message);
@@ -118,6 +121,7 @@ void settle_states(const Scenario& scenario, const ControlFacts& facts, const De
 
 void ForcedChecks::add(const ForcedChecks& other) {
   is_exact &= other.is_exact;
+  steps.insert_range(other.steps);
   for (const ScriptEdit& edit : other.edits) {
     if (!std::ranges::contains(edits, edit)) edits.push_back(edit);
   }

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -38,13 +39,6 @@ bool is_transient(const std::string& line) {
   return (error.match(text) ||
           (silence.match(text) && !verdict.match(response.replace_all(text, "")))) &&
          !line.contains("Assertion") && !line.contains(" is wrong");
-}
-
-bool reports_success(const std::string& line) {
-  static const LogPattern success("^[^A-Za-z]*(ok|OK|PASS|[Pp]ass|✓)|(ok|OK|PASS(ED)?|passed)]?$"),
-      comparison("[Ee]xpected:? ([^ ,]+),? got:? ([^ )]+)");
-  const std::vector<std::string> values = comparison.groups(line);
-  return success.match(line) || (!values.empty() && values[1] == values[2]);
 }
 
 bool is_indented(const std::string& line) {
@@ -104,6 +98,13 @@ std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
 }
 
 }  // namespace
+
+bool reports_success(const std::string& line) {
+  static const LogPattern success("^[^A-Za-z]*(ok|OK|PASS|[Pp]ass|✓)|(ok|OK|PASS(ED)?|passed)]?$"),
+      comparison("[Ee]xpected:? ([^ ,]+),? got:? ([^ )]+)");
+  const std::vector<std::string> values = comparison.groups(line);
+  return success.match(line) || (!values.empty() && values[1] == values[2]);
+}
 
 std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output,
                                       const LinePredicate& is_recorded) {

@@ -24,4 +24,7 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 /// process.
 bool has_failed_thread(std::string_view output);
 
+/// Returns true for a line such as "ok: total" or "expected 9, got 9".
+bool reports_success(const std::string& line);
+
 }  // namespace ordeal::tools

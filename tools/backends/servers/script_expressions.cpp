@@ -6,13 +6,26 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+struct FormatPatterns {
+  LogPattern color{
+      "\\\\(0?33|e|x1[bB])\\[[0-9;]*m|\\\\.|"
+      "\\$?\\{[A-Za-z_.]*(RED|[Rr]ed|BOLD|NC|RESET|[Rr]eset|OFF|END|COLOU?R|NORMAL)}"};
+  LogPattern value{"\\$\\([^)]*\\)|\\$\\{[^}]*}|\\$[A-Za-z0-9_?#*@]+|%[-0-9.]*l*[a-z]|#?\\{[^}]*}"};
+};
+
+const FormatPatterns& format_patterns() {
+  static const FormatPatterns patterns;
+  return patterns;
+}
+
+}  // namespace
 
 MessageText::MessageText(const std::string& arguments, bool is_call) {
-  static const LogPattern color(
-      "\\\\(0?33|e|x1[bB])\\[[0-9;]*m|\\\\.|"
-      "\\$?\\{[A-Za-z_.]*(RED|[Rr]ed|BOLD|NC|RESET|[Rr]eset|OFF|END|COLOU?R|NORMAL)}"),
-      value("\\$\\([^)]*\\)|\\$\\{[^}]*}|\\$[A-Za-z0-9_?#*@]+|%[-0-9.]*[a-z]|\\{[^}]*}"),
-      quoted("\"([^\"]*)\"|'([^']*)'"), other("[^A-Za-z_]+"), operand("[\"'] *[,+%.] *[A-Za-z_(]");
+  static const LogPattern quoted("\"([^\"]*)\"|'([^']*)'"), other("[^A-Za-z_]+"),
+      operand("[\"'] *[,+%.] *[A-Za-z_(]");
+  const auto& [color, value] = format_patterns();
   const std::string plain = color.replace_all(arguments, " ");
   std::string rest = value.replace_all(plain, " "), text;
   const bool is_quoted = quoted.match(rest).has_value();
@@ -46,6 +59,26 @@ bool has_failure_message(const std::string& text, const std::string& line) {
     if (!comparison.match(text.substr(at - context, context)) && message.fits(line)) return true;
   }
   return false;
+}
+
+bool is_part_of_message(const std::string& literal, const std::string& line) {
+  constexpr std::size_t kLettersMin = 4;
+  static const LogPattern name("^[-A-Za-z0-9_./]*$"), other("[^A-Za-z]+"),
+      rest("\\$\\(.*|[$#]?\\{[^}]*$|\\\\$");  // It may be cut at an inner quote.
+  // This test is much faster than the patterns, and rejects most strings of an executable.
+  bool has_common_text = false;
+  for (std::size_t i = 0; i + kLettersMin <= literal.size() && !has_common_text; ++i)
+    has_common_text = line.contains(std::string_view(literal).substr(i, kLettersMin));
+  if (!has_common_text || name.match(literal)) return literal == line;
+  const auto& [color, value] = format_patterns();
+  const std::string constants =
+      value.replace_all(color.replace_all(rest.replace_all(literal, ""), "\n"), "\n");
+  std::size_t at = 0;
+  for (const std::string& piece : split_at(constants, '\n')) {
+    at = line.find(piece.substr(0, piece.find_last_not_of(' ') + 1), at);
+    if (at == line.npos) return false;
+  }
+  return other.replace_all(constants, "").size() >= kLettersMin;
 }
 
 bool has_success_message(const std::string& text) {

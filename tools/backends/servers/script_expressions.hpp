@@ -25,6 +25,10 @@ struct MessageText {
 /// executable, may have printed the `FAIL:` line `line`.
 bool has_failure_message(const std::string& text, const std::string& line);
 
+/// Returns true if `literal`, a format or a quoted text of a program, may have printed a part of
+/// `line`. A single word may as well be a name, and counts only if it is the whole line.
+bool is_part_of_message(const std::string& literal, const std::string& line);
+
 /// Returns true if `text` has a message such as `PASS: $name`.
 bool has_success_message(const std::string& text);
 

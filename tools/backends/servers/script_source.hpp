@@ -21,7 +21,8 @@ std::string step_name(const sim::process::ExecutedProgram& program);
 std::string request_name(const sim::process::ExecutedProgram& program);
 
 struct RecordCount {
-  std::size_t records, calls;
+  std::size_t records = 0, calls = 0;
+  bool has_other_effect = false;  ///< Further checks may depend on its status or its output.
 };
 
 class ScriptSource {

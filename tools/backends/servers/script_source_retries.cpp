@@ -254,20 +254,6 @@ std::set<std::size_t> ScriptSource::calls_of_test_program(const ExecutedProgram&
   return calls;
 }
 
-RecordCount ScriptSource::count_records_of(const ExecutedProgram& step) const {
-  const auto is_recorded = [this](std::size_t call) {
-    for (std::size_t i = call + 1; i < statements_.size(); ++i) {
-      if (statements_[i].condition == call && follows_failed_program(i) &&
-          check_patterns().recorded_failure.match(statements_[i].text))
-        return true;
-    }
-    return false;
-  };
-  std::set<std::size_t> calls = calls_of_test_program(step);
-  if (calls.empty()) calls.insert_range(mentions_of(step));  // As in `echo $total | diff want -`.
-  return {static_cast<std::size_t>(std::ranges::count_if(calls, is_recorded)), calls.size()};
-}
-
 // Returns true if `call` ends a branch, and the statement after all branches reads its status.
 bool ScriptSource::is_status_read_after_branch(std::size_t call) const {
   int depth = statements_[call].depth;

@@ -1,4 +1,5 @@
-// Implements the part of ScriptSource that finds the texts which a script requires in an output.
+// Implements the part of ScriptSource that finds the consequences of a check, and the texts which a
+// script requires in an output.
 
 #include <algorithm>
 
@@ -6,8 +7,65 @@
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/servers/source_branches.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+// Returns true if the command `text` gives the program of `step` a constant argument that `step`
+// does not have.
+bool has_other_argument(const std::string& text, const sim::process::ExecutedProgram& step) {
+  static const LogPattern variable("\"[^\"]*[$`][^\"]*\"|\\$\\([^)]*\\)|<\\([^)]*\\)"),
+      redirection("[0-9&]?[<>]+&? *[^ ]+"), quote("[\"']"), constant("^[-A-Za-z0-9_./:=]+$");
+  const std::string command = joined(step.arguments, " ");
+  const std::size_t name = text.find(step.name + ' ');
+  if (name == text.npos || text.rfind(step.name + ' ') != name) return false;
+  const std::string own = redirection.replace_all(variable.replace_all(text.substr(name), "$"), "");
+  return std::ranges::any_of(
+      split_at(quote.replace_all(own.substr(0, own.find_first_of("|)")), ""), ' '),
+      [&](const std::string& word) { return constant.match(word) && !command.contains(word); });
+}
+
+}  // namespace
+
+RecordCount ScriptSource::count_records_of(const sim::process::ExecutedProgram& step) const {
+  static const LogPattern jump("^(exit|return|break|continue)( |$)"), capture("=\"?(\\$\\(|`)");
+  std::set<std::size_t> calls = calls_of_test_program(step);
+  if (calls.empty()) calls.insert_range(mentions_of(step));  // As in `echo $total | diff want -`.
+  const auto is_other = [&](std::size_t call) {
+    return has_other_argument(statements_[call].text, step);
+  };
+  if (!is_python_ && !std::ranges::all_of(calls, is_other)) std::erase_if(calls, is_other);
+  RecordCount count{.calls = calls.size()};
+  Words flags;
+  for (const std::size_t call : calls) {
+    bool is_recorded = false;
+    count.has_other_effect |= capture.match(statements_[call].text).has_value();
+    for (std::size_t i = call + 1; i < statements_.size(); ++i) {
+      const Statement& each = statements_[i];
+      if (each.condition != call) continue;
+      const std::string variable = updated_variable(each.text);
+      const bool is_failure = follows_failed_program(i);
+      const bool is_record = is_failure && check_patterns().recorded_failure.match(each.text);
+      if (is_record) flags.insert(variable);
+      is_recorded |= is_record;
+      const bool is_note = each.is_message() || check_patterns().count.match(variable);
+      count.has_other_effect |= jump.match(each.text) || (!is_failure && !is_note);
+    }
+    count.records += std::size_t{is_recorded};
+  }
+  // As in `if [ $rc = 0 ]; then ./verify || rc=1; fi`, or `[ $rc = 0 ] || exit 1` before a check.
+  const auto last_check = std::ranges::find_last_if(statements_, [&](const Statement& each) {
+                            return flags.contains(updated_variable(each.text));
+                          }).begin();
+  count.has_other_effect |= std::ranges::any_of(statements_, [&](const Statement& each) {
+    const bool is_check = !each.keyword.empty() || !each.connector.empty();
+    return each.condition && has_any_word(statements_[*each.condition].text, flags) &&
+           !each.is_message() &&
+           (is_check || (jump.match(each.text) && &each < std::to_address(last_check)));
+  });
+  return count;
+}
 
 // Returns false if the outcome of statement `index` is discarded, or only chooses a message.
 bool ScriptSource::has_consequence(std::size_t index) const {

@@ -6,6 +6,7 @@
 #include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -66,7 +67,9 @@ FailedSteps StepFailures::fatal(const Process& process, int id, ExitStatus statu
   FailedSteps steps;
   if (process.ends_with_failure || process.has_recorded_failure || process.passes_on(status))
     steps = process.failures;
-  if (steps.size() + process.recorded_exits.size() > 1) steps.insert_range(process.recorded_exits);
+  if (steps.size() + process.recorded.size() > 1) {
+    for (const auto& [cause, step] : process.recorded) steps.emplace(cause, step.failure);
+  }
   steps.insert_range(process.unnoticed_crashes);
   if (process.has_failed_check) return steps;
   std::optional<ScriptSource> source;
@@ -85,10 +88,10 @@ FailedSteps StepFailures::fatal(ExitStatus status) const {
   return steps;
 }
 
-std::map<std::string, std::string> StepFailures::recorded_steps() const {
-  std::map<std::string, std::string> names;
-  for (const auto& [id, process] : running_) names.insert_range(process.step_names);
-  return names;
+RecordedSteps StepFailures::recorded_steps() const {
+  RecordedSteps steps;
+  for (const auto& [id, process] : running_) steps.insert_range(process.recorded);
+  return steps;
 }
 
 bool StepFailures::is_passed_on(ExitStatus status) const {
@@ -116,13 +119,16 @@ void StepFailures::on_output(std::string_view bytes, int process, bool is_visibl
     for (const ExitCause& target : printed_failures(bytes))
       target_lines_.emplace(target.cause, writer.last_failure->name);
   }
+  for (auto& [cause, step] : writer.recorded) {
+    if (is_visible && writer.latest.contains(cause) && step.announcement.suffix.empty())
+      step.announcement = exit_cause(ExitStatus{1}, bytes, {}, true);
+  }
   if (!bytes.contains("FAIL") || std::ranges::none_of(split_at(bytes, '\n'), is_failed_check))
     return;
   writer.has_failed_check = true;
   for (const auto& [cause, step] : std::exchange(writer.latest, {})) {
     writer.failures.erase(cause);
-    writer.recorded_exits.erase(cause);
-    writer.step_names.erase(cause);
+    writer.recorded.erase(cause);
   }
 }
 
@@ -240,16 +246,15 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
   if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
     parent.lost.emplace(cause, step_named(cause, child.status, ""));
-  const auto [records, calls] = source.count_records_of(called);
+  const auto [records, calls, has_other_effect] = source.count_records_of(called);
   if (records == 0 || (compares(called) && records < calls)) return;
   // Two comparisons may have one name, as do those of pipes and of numbered files.
-  const auto [first, is_new] = parent.recorded_arguments.emplace(cause, called.arguments);
-  const bool is_other =
-      !is_new && compares(called) && (records > 1 || first->second != called.arguments);
+  const bool is_other = parent.recorded.contains(cause) && compares(called) &&
+                        (records > 1 || parent.recorded.at(cause).arguments != called.arguments);
   const std::string suffix = is_other ? " (again)" : "";
-  parent.step_names.emplace(cause + suffix, name + suffix);
-  parent.recorded_exits.emplace(cause + suffix,
-                                step_named(cause + suffix, child.status, step.output));
+  parent.recorded.try_emplace(cause + suffix, step_named(cause + suffix, child.status, step.output),
+                              name + suffix, called.arguments,
+                              records == calls && !has_other_effect);
   if (!source.fails_silently_with(called)) parent.latest = {{cause + suffix, {}}};
 }
 

@@ -13,6 +13,17 @@
 
 namespace ordeal::tools {
 
+/// A failed step whose script has recorded that for its exit code.
+struct RecordedStep {
+  FailedStep failure;
+  std::string name;
+  std::vector<std::string> arguments;
+  bool has_no_other_effect = false;  ///< Its status changes only the exit code and some messages.
+  ExitCause announcement = {};  ///< The cause that the script's message about it gives, if any.
+};
+/// By their keys in StepFailures::fatal().
+using RecordedSteps = std::map<std::string, RecordedStep>;
+
 /// Observes the processes of one test command. A step is left out if a `FAIL:` line names its
 /// failure. An exit code counts only if the script has recorded several failures, as in
 /// `for t in *; do $t || rc=1; done`. Each of the printed_errors() of a program counts as a step.
@@ -42,9 +53,8 @@ class StepFailures {
   /// Sets the site of each target in `causes` to the name of the line at which make has reported
   /// it.
   void locate_targets(std::vector<ExitCause>& causes) const;
-  /// Returns the names of the failed steps that the command has recorded for its exit code, by
-  /// their keys in fatal().
-  std::map<std::string, std::string> recorded_steps() const;
+  /// Returns the steps that the command itself has recorded.
+  RecordedSteps recorded_steps() const;
   /// Returns true if the command's `status` only passes one of those on.
   bool is_passed_on(sim::process::ExitStatus status) const;
 
@@ -56,9 +66,7 @@ class StepFailures {
     FailedSteps failures;                // The crashes of its steps, and those that they pass on.
     FailedSteps unnoticed_crashes;       // Those of `lost` that no message of it can concern.
     FailedSteps latest;                  // Those of its last step, until a `FAIL:` line names them.
-    FailedSteps recorded_exits;
-    std::map<std::string, std::vector<std::string>> recorded_arguments;  // By their causes.
-    std::map<std::string, std::string> step_names;                       // Likewise.
+    RecordedSteps recorded;
     // The last child that has failed. Utilities count only if this process is make.
     std::optional<RecipeLine> last_failure;
     FailedSteps lost;  // They count only if it succeeds.

@@ -272,15 +272,20 @@ void TestRunner::launch(Test& test) {
   test.node->spawn("test", [this, execution] { execute(*execution); });
 }
 
+// Returns null unless this is a control run for `test`.
+const ForcedChecks* TestRunner::forced_checks(const Test& test) const {
+  const auto& all = control_.deployment().control.forced_checks;
+  return all.contains(test.name) ? &all.at(test.name) : nullptr;
+}
+
 // Runs on a fiber of the test's node. As with a server, the command ends with its main process.
 void TestRunner::execute(Execution& execution) {
   if (execution.is_over) return;
   sim::Node& node = *execution.test->node;
   sim::process::Command command = control_.command(node, execution.test->arguments);
   sim::process::Host* host = sim::process::Host::of(node);  // Null in tests of the phases.
-  const auto& forced = control_.deployment().control.forced_checks;
-  if (const auto own = forced.find(execution.test->name); own != forced.end()) {
-    for (const ScriptEdit& edit : own->second.edits) apply_edit(edit, *host, command);
+  if (const ForcedChecks* forced = forced_checks(*execution.test)) {
+    for (const ScriptEdit& edit : forced->edits) apply_edit(edit, *host, command);
   }
   command.on_output = [this, &execution, host, log = command.on_output](int stream,
                                                                         std::string_view bytes) {

@@ -137,6 +137,11 @@ class TestRunner final : public DeploymentPhase {
                         TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
+  std::optional<ExitCause> known_message(const Test& test, const RecordedStep& step,
+                                         sim::process::ExitStatus status) const;
+  void note_known_checks(const Execution& execution,
+                         std::optional<sim::process::ExitStatus> status);
+  const ForcedChecks* forced_checks(const Test& test) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,
                          bool has_failed_step);
   void add(std::vector<TestCommand> commands);
@@ -160,7 +165,7 @@ class TestRunner final : public DeploymentPhase {
   bool accepts(const Execution& execution, const RunnerEvent& event, int process) const;
   void note_missing_events(const Execution& execution);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
-  void on_child_exit(Execution& execution, const sim::process::ChildExit& child);
+  void on_child_exit(Execution& execution, sim::process::ChildExit child);
   static FileReader file_reader(const Test& test);
   static std::function<sim::process::RunningProcess(int)> process_finder(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,

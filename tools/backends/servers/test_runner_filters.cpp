@@ -85,7 +85,56 @@ void TestRunner::add_failed_steps(const Execution& execution, sim::process::Exit
   FailedSteps steps = execution.failed_steps.fatal(status);
   execution.failed_steps.locate_targets(output.script_causes);
   locate_exit(execution, steps, output.script_causes);
+  for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
+    const std::optional<ExitCause> message = known_message(*execution.test, step, status);
+    if (message && steps.contains(cause)) steps.at(cause).exit = *message;
+  }
   add_steps(output.script_causes, steps);
+}
+
+// Returns the message of `step`, or that of its script about it, if it is known as the cause of the
+// command's exit with `status`.
+std::optional<ExitCause> TestRunner::known_message(const Test& test, const RecordedStep& step,
+                                                   sim::process::ExitStatus status) const {
+  for (ExitCause message : {step.announcement, step.failure.message}) {
+    message.cause = exit_cause(status, "").cause + message.suffix;
+    if (!message.suffix.empty() &&
+        control_.failures().is_known(test.name, {"", message.cause, message.site}))
+      return message;
+  }
+  return std::nullopt;
+}
+
+// Handles a command whose failures are all known. Records how a control run can make them vanish.
+// If a step simply succeeded there, it would hide its own checks. Edits therefore come first, and a
+// doubt that has no edits must remain.
+void TestRunner::note_known_checks(const Execution& execution,
+                                   std::optional<sim::process::ExitStatus> status) {
+  const std::string& name = execution.test->name;
+  if (!execution.steps || control_.failures().is_known(name, {})) return;
+  const TestSteps& steps = *execution.steps;
+  const auto is_known = [&](const std::string& cause, const std::string& site) {
+    return control_.failures().is_known(name, {"", cause, site});
+  };
+  ForcedChecks forced = steps.hidden_checks().forced;
+  const bool has_edits = !forced.edits.empty();
+  const std::string exit = status ? exit_cause(*status, "").cause : "";
+  if (status && !is_known(exit, "") && (has_edits || !steps.has_unmarked_failure())) {
+    for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
+      if (step.has_no_other_effect &&
+          (is_known(exit, step.name) || is_known(cause, "") ||
+           (!has_edits && known_message(*execution.test, step, *status))))
+        forced.steps.insert(step.arguments);
+    }
+  }
+  ControlFacts::Command& facts = control_.control_facts().commands[name];
+  const bool has_known_error = steps.has_known_message() || !forced.steps.empty();
+  facts.forced.add(forced);
+  facts.has_known_check |= steps.has_known_check();
+  facts.has_known_error |= has_known_error;
+  if (!steps.has_known_check() && !has_known_error) return;
+  for (const std::string& line : split_at(execution.output, '\n'))
+    facts.lines.insert(last_line(line));
 }
 
 // An exit code says nothing about the steps that have failed, so each becomes a site of it, and
@@ -95,16 +144,16 @@ void TestRunner::locate_exit(const Execution& execution, FailedSteps& steps,
   const auto is_bare = [](const ExitCause& each) {
     return !each.is_step && each.site.empty() && each.suffix.empty();
   };
-  const std::map<std::string, std::string> names = execution.failed_steps.recorded_steps();
+  const RecordedSteps recorded = execution.failed_steps.recorded_steps();
   const auto bare = std::ranges::find_if(causes, is_bare);
-  if (bare == causes.end() || names.empty()) return;
+  if (bare == causes.end() || recorded.empty()) return;
   const std::string exit = bare->cause;
-  if (names.size() > 1 && control_.failures().is_known(execution.test->name, {"", exit, ""}))
+  if (recorded.size() > 1 && control_.failures().is_known(execution.test->name, {"", exit, ""}))
     return;
   causes.erase(bare);
-  for (const auto& [cause, name] : names) {
+  for (const auto& [cause, step] : recorded) {
     steps.erase(cause);
-    causes.push_back({exit, name});
+    causes.push_back({exit, step.name});
   }
 }
 

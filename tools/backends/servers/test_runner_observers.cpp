@@ -228,13 +228,20 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
 }
 
 // REQUIRES: RunnerProgress has seen this exit.
-void TestRunner::on_child_exit(Execution& execution, const sim::process::ChildExit& child) {
+void TestRunner::on_child_exit(Execution& execution, sim::process::ChildExit child) {
+  sim::Node& node = *execution.test->node;
+  const CommandPrograms::Process* program = execution.programs.find(child.id);
+  if (const ForcedChecks* forced = forced_checks(*execution.test);
+      forced != nullptr && program != nullptr && child.status.code != 0 &&
+      forced->steps.contains(program->first_program.arguments)) {
+    child.status = {};
+    sim::process::Host::of(node)->mask_exit_code(child.id, 0);
+  }
   const FailedSteps steps = execution.failed_steps.on_child_exit(child);
   execution.lost_checks.on_child_exit(child);
   if (execution.checks) execution.checks->on_child_exit(child);
   execution.programs.on_child_exit(child);
   if (!execution.steps) return;
-  sim::Node& node = *execution.test->node;
   sim::process::Host& host = *sim::process::Host::of(node);
   note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
   std::optional<Recipe> recipe = recipe_of(child, host);
@@ -282,6 +289,9 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
       },
       [&host](const std::string& path) { return host.list_folder(path); });
   observe(command, &host, steps);
+  prepend(command.on_output, [&](int stream, std::string_view bytes) {
+    if (stream == 2) steps.on_error_output(bytes, host.last_writer());
+  });
   command.on_exec = [&](const sim::process::ExecutedProgram&) {
     execution.last_exec = world_.now();
     execution.failed_before_exec = read_output(execution, execution.output, {}).failed;

@@ -179,14 +179,6 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   const bool has_steps =
       execution.steps && has_failed_step && !control_.failures().is_known(name, {});
   ControlFacts::Command& facts = control_.control_facts().commands[name];
-  if (execution.steps && !control_.failures().is_known(name, {})) {
-    facts.has_known_check |= execution.steps->has_known_check();
-    if (execution.steps->has_known_check()) {
-      for (const std::string& line : split_at(execution.output, '\n'))
-        facts.lines.insert(last_line(line));
-    }
-    facts.forced.add(execution.steps->forced_checks());
-  }
   const auto withhold = [&](const std::string& reason, const char* code = nullptr) {
     unmet_.insert(hidden_steps_property(name));
     facts.has_other_doubt |= !facts.doubts.contains(name + reason);
@@ -217,13 +209,13 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     withhold(
         " has several failed checks, which its known failure cannot distinguish; begin the line "
         "of each with `FAIL: `");
-  } else if (has_steps && execution.steps->program_without_source()) {
-    withhold(" runs " + *execution.steps->program_without_source() +
+  } else if (has_steps && execution.steps->hidden_checks().program_without_source) {
+    withhold(" runs " + *execution.steps->hidden_checks().program_without_source +
              ", whose known failure may hide a check without a `FAIL:` line; put its source into "
              "the project, or let it end with a summary such as `1 failed`");
   } else if (has_steps && execution.steps->has_unmarked_failure() &&
              (!output.script_causes.empty() || execution.steps->has_timed_out())) {
-    const std::optional<std::string>& check = execution.steps->silent_check();
+    const std::optional<std::string> check = execution.steps->hidden_checks().silent_check();
     const std::string reason =
         (check ? " has a check without a `FAIL:` line (" + *check + "),"
                : " has a step that fails") +
@@ -313,6 +305,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
     if (!has_passed) {
+      note_known_checks(execution, status);
       note_hidden_steps(execution, output, is_undecided,
                         !status || status->signal != 0 || !output.explains_exit(status->code) ||
                             !other_failures.empty() || has_dead_runner);
@@ -331,7 +324,7 @@ void TestRunner::note_exit(const Execution& execution, const ExitCause& exit, Ex
   const bool has_message = !exit.suffix.empty() || count_locations(exit.site) > 0;
   facts.exit_messages.insert(has_message ? last_line(execution.output) : "");
   facts.has_known_exit |=
-      control_.failures().is_known(name, {"", exit_cause(status, "").cause, exit.site});
+      control_.failures().is_known(name, {"", exit_cause(status, "").cause, has_message ? "" : exit.site});
 }
 
 // Reports each failed test, and the command itself unless they explain its end. Returns true if all

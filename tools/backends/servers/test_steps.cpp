@@ -54,6 +54,10 @@ void TestSteps::on_output(std::string_view bytes, int process) {
   has_failed_after_check_ = false;
 }
 
+void TestSteps::on_error_output(std::string_view bytes, int process) {
+  append_output(processes_[process].error_output, bytes);
+}
+
 void TestSteps::on_redirected_output(std::string_view bytes, int process) {
   append_output(processes_[process].redirected_output, bytes);
   if (auto& epilogue = processes_[process].epilogue) append_output(*epilogue, bytes);
@@ -187,6 +191,7 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
                                                                           failed_check_count_};
     has_failed_after_check_ |= failed_check_count_ != 0 && !lines.empty() &&
                                !process.has_children && child.id == last_writer_;
+    note_known_messages(process, child.status);
     return std::nullopt;
   }
   note_unmarked_failure(process, child.status);

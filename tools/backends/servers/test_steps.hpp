@@ -18,8 +18,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
-#include "tools/backends/servers/compiled_source.hpp"
-#include "tools/backends/servers/control_facts.hpp"
+#include "tools/backends/servers/hidden_checks.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
@@ -42,6 +41,8 @@ class TestSteps {
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_output(std::string_view bytes, int process);
+  /// Receives the part of on_output() that is on standard error.
+  void on_error_output(std::string_view bytes, int process);
   void on_redirected_output(std::string_view bytes, int process);
   void on_piped_input(std::string_view bytes, int process);
   void on_file_created(const std::string& path, int process);
@@ -92,25 +93,17 @@ class TestSteps {
   bool has_failed_prerequisite(const std::string& cause) const {
     return has_target_run(cause) && targets_.at(cause).has_failed_prerequisite;
   }
-  /// Returns true if another check may have failed without a `FAIL:` line: a program has failed
-  /// after the last such line, and has printed something or fails its script. See also
-  /// ScriptSource::has_unmarked_failure() and silent_check().
-  bool has_unmarked_failure() const { return has_observed_failure() || silent_check_; }
-  /// Likewise, but without the checks that only the source shows.
-  bool has_observed_failure() const {
-    return has_failed_after_check_ || has_unmarked_message_ || has_silent_program_;
-  }
-  /// Returns a program or a condition that may have failed a script without any message.
-  const std::optional<std::string>& silent_check() const { return silent_check_; }
-  /// Returns the name of a compiled program with a known `FAIL:` line, if neither its output nor
-  /// its source shows whether it has other checks.
-  const std::optional<std::string>& program_without_source() const {
-    return program_without_source_;
-  }
-  /// Returns true if a script has failed after a known `FAIL:` line.
+  /// Returns true if another check may have failed without a `FAIL:` line.
+  bool has_unmarked_failure() const { return has_observed_failure() || hidden_.silent_condition; }
+  /// Likewise, but without the checks that only the source shows. This includes a program that has
+  /// printed something and failed after the last such line.
+  bool has_observed_failure() const { return has_failed_after_check_ || hidden_.is_observed(); }
+  /// Returns true if a program has failed after a known `FAIL:` line.
   bool has_known_check() const { return has_known_check_; }
-  /// Returns the edits of those scripts with which their known checks pass.
-  const ForcedChecks& forced_checks() const { return forced_checks_; }
+  /// Likewise, for a known message of another form.
+  bool has_known_message() const { return has_known_message_; }
+  /// Describes the other checks of those programs.
+  const HiddenChecks& hidden_checks() const { return hidden_; }
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
   /// another failure, or counts the failed tests in a way of its own.
   bool has_unexplained_exit() const { return has_unexplained_exit_; }
@@ -135,6 +128,7 @@ class TestSteps {
   struct Process {
     sim::process::ExecutedProgram program;
     std::string output;
+    std::string error_output;
     std::string redirected_output;
     std::string piped_input;
     std::set<std::string> reports;
@@ -170,8 +164,9 @@ class TestSteps {
   bool has_known_go_test(const Process& process) const;
   void note_fail_fast(const sim::process::ExecutedProgram& program, const Process& process);
   void note_failed_line(const Recipe& recipe, const sim::process::ChildExit& child, Target& target);
-  void note_compiled_checks(const Process& process, const std::set<std::string>& known_lines,
-                            int code);
+  std::optional<FailedProgram> failed_program(const Process& process,
+                                              std::optional<sim::process::ExitStatus> status) const;
+  void note_known_messages(const Process& process, sim::process::ExitStatus status);
   void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
@@ -209,12 +204,9 @@ class TestSteps {
   bool has_make_failed_ = false;
   std::size_t failed_check_count_ = 0;  // The number of writes with a `FAIL:` line.
   bool has_failed_after_check_ = false;
-  bool has_unmarked_message_ = false;
-  bool has_silent_program_ = false;
-  std::optional<std::string> silent_check_;
-  std::optional<std::string> program_without_source_;
   bool has_known_check_ = false;
-  ForcedChecks forced_checks_;
+  bool has_known_message_ = false;
+  HiddenChecks hidden_;
   std::string recipe_output_;              // Since the last child of make has ended.
   std::set<std::string> failed_checks_;    // The `FAIL:` lines, including redirected ones.
   std::map<std::string, Target> targets_;  // Those whose recipes have run, by cause.

@@ -2,12 +2,11 @@
 // and for the failures that no test of a compiled runner explains.
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
-#include "tools/backends/servers/command_programs.hpp"
-#include "tools/backends/servers/compiled_checks.hpp"
 #include "tools/backends/servers/fail_fast.hpp"
-#include "tools/backends/servers/failure_flags.hpp"
+#include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -79,6 +78,7 @@ void TestSteps::on_main_exit(ExitStatus status, RunnerState run) {
   Process& process = processes_[first_process_];
   process.run = std::move(run);
   if (!status.is_success() && failed_check_count_ != 0) note_unmarked_failure(process, status);
+  if (!status.is_success() && failed_check_count_ == 0) note_known_messages(process, status);
   if (!status.is_success()) note_checks_beside_tap(process, status);
   if (process.run.is_masked) {
     end_masked_run({.id = first_process_, .status = status, .program = command_}, process);
@@ -125,31 +125,58 @@ void TestSteps::on_timeout() {
   for (const auto& [id, process] : processes_) note_unmarked_failure(process, std::nullopt);
 }
 
-// `status` is unset if the script still runs. If Python prints results, it is the runner itself.
+// `status` is unset if the process still runs. Returns nothing if it is a runner: any program other
+// than a shell that prints results.
+std::optional<FailedProgram> TestSteps::failed_program(const Process& process,
+                                                       std::optional<ExitStatus> status) const {
+  if (!is_shell_utility(process.program.name) &&
+      !read_(process.output, process.reports).cases.empty())
+    return std::nullopt;
+  FailedProgram failed{process.program, process.paths_read, process.output, status, {}};
+  for (const auto& [name, step] : process.silent_failures)
+    failed.failed_steps.push_back(
+        {step.program, status && step.earlier_checks == failed_check_count_});
+  return failed;
+}
+
 void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitStatus> status) {
-  if (!is_shell_utility(script.program.name) && !read_(script.output, script.reports).cases.empty())
-    return;
-  const ScriptSource source(script.program, script.paths_read, read_file_);
+  const std::optional<FailedProgram> failed = failed_program(script, status);
+  if (!failed) return;
   std::set<std::string> known_lines = failed_checks_;
   std::erase_if(known_lines,
                 [this](const auto& line) { return !are_known(printed_failures(line)); });
   has_known_check_ |= !known_lines.empty();
-  forced_checks_.add(source.force_checks(known_lines));
-  forced_checks_.is_exact &= status.has_value();
-  const FailureFlags flags =
-      find_failure_flags(script_texts(script.program, script.paths_read, read_file_), known_lines);
-  forced_checks_.add(flags.forced);
-  if (!silent_check_) silent_check_ = flags.silent_check;
-  if (status && status->signal == 0) note_compiled_checks(script, known_lines, status->code);
-  has_unmarked_message_ |= source.has_unmarked_failure(script.output);
-  for (const auto& [name, step] : script.silent_failures) {
-    const bool is_last = status && step.earlier_checks == failed_check_count_;
-    if (has_silent_program_ || !source.fails_silently_with(step.program, is_last)) continue;
-    has_silent_program_ = true;
-    silent_check_ = name;
+  hidden_.add(checks_hidden_by_lines(*failed, known_lines, read_file_, list_folder_));
+}
+
+// Handles a program that has failed without a `FAIL:` line. An entry for the bare exit code covers
+// all its checks. An exit code that counts the errors would have been 1 for each alone.
+void TestSteps::note_known_messages(const Process& process, ExitStatus status) {
+  if (status.signal != 0 || process.output.empty() || are_known({exit_cause(status, "")})) return;
+  const auto is_known = [&](const std::string& text, bool is_message) {
+    return std::ranges::any_of(std::set{1, status.code}, [&](int code) {
+      const ExitCause exit = exit_cause(ExitStatus{code}, text, {}, is_message);
+      return !exit.suffix.empty() && are_known({exit});
+    });
+  };
+  constexpr std::size_t kLinesMax = 256;
+  std::set<std::string> messages;
+  const std::set errors(std::from_range, split_at(process.error_output, '\n'));
+  const std::vector<ExitCause> printed =
+      printed_errors(status, process.output, [](auto&) { return false; });
+  const std::vector<std::string> lines = split_at(process.output, '\n');
+  for (const std::string& line : std::span(lines).last(std::min(lines.size(), kLinesMax))) {
+    const bool is_message =
+        errors.contains(line) ||
+        (!printed.empty() &&
+         std::ranges::contains(printed, exit_cause(status, line, {}, true).suffix,
+                               &ExitCause::suffix));
+    if (!reports_success(line) && is_known(line, is_message)) messages.insert(line);
   }
-  if (!silent_check_ && !printed_failures(script.output).empty())
-    silent_check_ = source.silent_check(status ? status->code : -1, script.output);
+  has_known_message_ |= !messages.empty() || is_known(process.output, true);
+  if (messages.empty() || !final_traceback(process.output).frames.empty()) return;
+  if (const std::optional<FailedProgram> failed = failed_program(process, status))
+    hidden_.add(checks_hidden_by_messages(*failed, messages, read_file_, list_folder_));
 }
 
 // An entry for a target covers one test of its recipe. Without a site it does not say which, so
@@ -162,23 +189,6 @@ void TestSteps::note_failed_line(const Recipe& recipe, const ChildExit& child, T
     return;
   target.failed_lines.push_back({cause, "", "", true});
   if (target.failed_lines.size() > 1) masked_causes_.append_range(target.failed_lines);
-}
-
-// If a summary or the exit `code` counts the failures, it shows whether all of them have a line.
-void TestSteps::note_compiled_checks(const Process& process,
-                                     const std::set<std::string>& known_lines, int code) {
-  const std::vector<std::string> lines = split_at(process.output, '\n');
-  const auto known = std::ranges::find_first_of(lines, known_lines);
-  const auto count = std::ranges::count_if(lines, is_failed_check);
-  if (known == lines.end() || !list_folder_ || silent_check_ || counted_failures(lines) != 0 ||
-      (code > 1 && code == count))
-    return;
-  const CompiledSource source =
-      find_compiled_source(process.program, *known, read_file_, list_folder_);
-  if (source.is_missing) program_without_source_ = step_name(process.program);
-  for (const std::string& text : source.programs) {
-    if (!silent_check_) silent_check_ = unreported_check(text, process.output, code);
-  }
 }
 
 // A fork that has failed to start a program has the arguments of its parent, but no output.
