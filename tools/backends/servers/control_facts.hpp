@@ -39,6 +39,9 @@ struct ControlOptions {
 };
 
 struct ControlFacts {
+  /// Counts the programs of an execution by step_name(), and its uses of the network under "".
+  using Actions = std::map<std::string, std::size_t>;
+
   struct Command {
     bool has_passed = false;       ///< At least once, apart from known failures.
     bool has_known_check = false;  ///< It has printed a known `FAIL:` line.
@@ -47,6 +50,7 @@ struct ControlFacts {
     /// The messages of its exits that no step explains, even if they are known. Empty for none.
     std::set<std::string> exit_messages;
     bool has_known_exit = false;  ///< A known entry accepts such an exit without any message.
+    Actions actions;              ///< The maximum among its failed executions.
     /// The warnings about checks that only the source shows; see ScriptSource::silent_check().
     std::set<std::string> doubts;
     bool has_other_doubt = false;  ///< Its known failures may hide others for another reason.

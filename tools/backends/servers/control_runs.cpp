@@ -40,6 +40,14 @@ bool add_edits(const ControlFacts& facts, ControlOptions& options) {
   return has_grown;
 }
 
+// A script that sees a step succeed may go on to checks that depend on that step. If it has done no
+// more than before, it has failed on the same data.
+bool has_done_more(const ControlFacts::Command& after, const ControlFacts::Command& before) {
+  return std::ranges::any_of(after.actions, [&](const auto& each) {
+    return !before.actions.contains(each.first) || before.actions.at(each.first) < each.second;
+  });
+}
+
 // A script whose known checks pass may go on to further ones, which need another control run.
 void settle_scripts(const Scenario& scenario, const ControlFacts& facts,
                     const DeploymentRunner& run, RunResult& result) {
@@ -62,8 +70,10 @@ void settle_scripts(const Scenario& scenario, const ControlFacts& facts,
     const auto is_silent = [&](const std::string& message) {
       return message.empty() || own.lines.contains(message);
     };
-    const bool has_hidden_failure = options.forced_checks[name].is_exact && !after.has_known_exit &&
-                                    std::ranges::any_of(after.exit_messages, is_silent);
+    const ForcedChecks& forced = options.forced_checks[name];
+    const bool is_exact = forced.is_exact && (forced.steps.empty() || !has_done_more(after, own));
+    const bool has_hidden_failure =
+        is_exact && !after.has_known_exit && std::ranges::any_of(after.exit_messages, is_silent);
     const bool is_cleared = after.has_passed && !has_failed && after.exit_messages.empty() &&
                             after.doubts.empty() && !after.has_other_doubt && !own.has_other_doubt;
     if (!has_hidden_failure && !is_cleared) continue;

@@ -249,11 +249,12 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   const auto [records, calls, has_other_effect] = source.count_records_of(called);
   if (records == 0 || (compares(called) && records < calls)) return;
   // Two comparisons may have one name, as do those of pipes and of numbered files.
-  const bool is_other = parent.recorded.contains(cause) && compares(called) &&
-                        (records > 1 || parent.recorded.at(cause).arguments != called.arguments);
+  const bool is_other =
+      parent.recorded.contains(cause) && compares(called) &&
+      (records > 1 || parent.recorded.at(cause).arguments != child.program.arguments);
   const std::string suffix = is_other ? " (again)" : "";
   parent.recorded.try_emplace(cause + suffix, step_named(cause + suffix, child.status, step.output),
-                              name + suffix, called.arguments,
+                              name + suffix, child.program.arguments,
                               records == calls && !has_other_effect);
   if (!source.fails_silently_with(called)) parent.latest = {{cause + suffix, {}}};
 }

@@ -82,6 +82,7 @@ class TestRunner final : public DeploymentPhase {
     sim::process::JobId job = 0;
     std::optional<sim::Time> dry_run_ended = {};  // The exit of the last such step.
     std::optional<sim::Time> last_network_use = {};
+    ControlFacts::Actions actions = {};
     std::optional<Probes> probes = Probes{};
     SkipProbes skip_probes = {};
     std::string output = {};
@@ -137,8 +138,6 @@ class TestRunner final : public DeploymentPhase {
                         TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
-  std::optional<ExitCause> known_message(const Test& test, const RecordedStep& step,
-                                         sim::process::ExitStatus status) const;
   void note_known_checks(const Execution& execution,
                          std::optional<sim::process::ExitStatus> status);
   const ForcedChecks* forced_checks(const Test& test) const;

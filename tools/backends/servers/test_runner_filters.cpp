@@ -85,24 +85,16 @@ void TestRunner::add_failed_steps(const Execution& execution, sim::process::Exit
   FailedSteps steps = execution.failed_steps.fatal(status);
   execution.failed_steps.locate_targets(output.script_causes);
   locate_exit(execution, steps, output.script_causes);
+  // A step needs no key of its own if its message is known.
   for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
-    const std::optional<ExitCause> message = known_message(*execution.test, step, status);
-    if (message && steps.contains(cause)) steps.at(cause).exit = *message;
+    for (ExitCause message : {step.failure.message, step.announcement}) {
+      message.cause = exit_cause(status, "").cause + message.suffix;
+      if (steps.contains(cause) && !message.suffix.empty() &&
+          control_.failures().is_known(execution.test->name, {"", message.cause, message.site}))
+        steps.at(cause).exit = message;
+    }
   }
   add_steps(output.script_causes, steps);
-}
-
-// Returns the message of `step`, or that of its script about it, if it is known as the cause of the
-// command's exit with `status`.
-std::optional<ExitCause> TestRunner::known_message(const Test& test, const RecordedStep& step,
-                                                   sim::process::ExitStatus status) const {
-  for (ExitCause message : {step.announcement, step.failure.message}) {
-    message.cause = exit_cause(status, "").cause + message.suffix;
-    if (!message.suffix.empty() &&
-        control_.failures().is_known(test.name, {"", message.cause, message.site}))
-      return message;
-  }
-  return std::nullopt;
 }
 
 // Handles a command whose failures are all known. Records how a control run can make them vanish.
@@ -120,10 +112,9 @@ void TestRunner::note_known_checks(const Execution& execution,
   const bool has_edits = !forced.edits.empty();
   const std::string exit = status ? exit_cause(*status, "").cause : "";
   if (status && !is_known(exit, "") && (has_edits || !steps.has_unmarked_failure())) {
+    if (!has_edits) forced.steps = steps.known_steps();
     for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
-      if (step.has_no_other_effect &&
-          (is_known(exit, step.name) || is_known(cause, "") ||
-           (!has_edits && known_message(*execution.test, step, *status))))
+      if (step.has_no_other_effect && (is_known(exit, step.name) || is_known(cause, "")))
         forced.steps.insert(step.arguments);
     }
   }

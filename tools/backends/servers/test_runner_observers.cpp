@@ -166,6 +166,7 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
   std::optional<Probes>& probes = execution.probes;
   command.on_network_use = [this, host, &execution, &probes](int process) {
     execution.last_network_use = world_.now();
+    ++execution.actions[""];
     execution.skip_probes.on_network_use(
         process, running_process(*host, process).name.starts_with("python"));
     if (!probes) return;
@@ -211,6 +212,7 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
     execution.checks.emplace(execution.programs);
   prepend(command.on_program_start, [&execution](const auto& program, int process, int parent) {
     execution.programs.on_program_start(program, process, parent);
+    if (execution.steps) ++execution.actions[step_name(program)];
     execution.failed_steps.on_program_start(program, process);
     if (execution.checks) execution.checks->on_program_start(program, process);
   });
@@ -230,10 +232,9 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
 // REQUIRES: RunnerProgress has seen this exit.
 void TestRunner::on_child_exit(Execution& execution, sim::process::ChildExit child) {
   sim::Node& node = *execution.test->node;
-  const CommandPrograms::Process* program = execution.programs.find(child.id);
   if (const ForcedChecks* forced = forced_checks(*execution.test);
-      forced != nullptr && program != nullptr && child.status.code != 0 &&
-      forced->steps.contains(program->first_program.arguments)) {
+      forced != nullptr && child.status.code != 0 &&
+      forced->steps.contains(child.program.arguments)) {
     child.status = {};
     sim::process::Host::of(node)->mask_exit_code(child.id, 0);
   }

@@ -323,8 +323,8 @@ void TestRunner::note_exit(const Execution& execution, const ExitCause& exit, Ex
   ControlFacts::Command& facts = control_.control_facts().commands[name];
   const bool has_message = !exit.suffix.empty() || count_locations(exit.site) > 0;
   facts.exit_messages.insert(has_message ? last_line(execution.output) : "");
-  facts.has_known_exit |=
-      control_.failures().is_known(name, {"", exit_cause(status, "").cause, has_message ? "" : exit.site});
+  facts.has_known_exit |= control_.failures().is_known(
+      name, {"", exit_cause(status, "").cause, has_message ? "" : exit.site});
 }
 
 // Reports each failed test, and the command itself unless they explain its end. Returns true if all
@@ -336,6 +336,9 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
   const char* phase = test.kind == Kind::first        ? ", in the set-up"
                       : test.kind >= Kind::eventually ? ", in the final phase"
                                                       : "";
+  ControlFacts::Actions& actions = control_.control_facts().commands[test.name].actions;
+  for (const auto& [action, count] : execution.actions)
+    actions[action] = std::max(actions[action], count);
   bool are_known = true, follows_known_test = false;
   const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key,
                           const std::string& text) {

@@ -150,6 +150,7 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child, const std::optiona
   processes_[child.parent].has_children = true;
   processes_[child.parent].is_script = runs_scripts(child.parent_name);
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
+  if (child.status.is_success()) known_steps_.erase(child.program.arguments);
   pass_on_final_causes(child, process);
   const std::optional<int> code = mask_step(child, process);
   if (!recipe) return code;
@@ -191,7 +192,7 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
                                                                           failed_check_count_};
     has_failed_after_check_ |= failed_check_count_ != 0 && !lines.empty() &&
                                !process.has_children && child.id == last_writer_;
-    note_known_messages(process, child.status);
+    note_known_step(child, process);
     return std::nullopt;
   }
   note_unmarked_failure(process, child.status);

@@ -102,6 +102,9 @@ class TestSteps {
   bool has_known_check() const { return has_known_check_; }
   /// Likewise, for a known message of another form.
   bool has_known_message() const { return has_known_message_; }
+  /// Returns the arguments of the steps whose last run has failed so, unless their scripts have
+  /// certainly stopped there or may have examined their output.
+  const std::set<std::vector<std::string>>& known_steps() const { return known_steps_; }
   /// Describes the other checks of those programs.
   const HiddenChecks& hidden_checks() const { return hidden_; }
   /// Returns true if a runner that has masked its result has failed without a stated reason. It has
@@ -166,7 +169,8 @@ class TestSteps {
   void note_failed_line(const Recipe& recipe, const sim::process::ChildExit& child, Target& target);
   std::optional<FailedProgram> failed_program(const Process& process,
                                               std::optional<sim::process::ExitStatus> status) const;
-  void note_known_messages(const Process& process, sim::process::ExitStatus status);
+  bool note_known_messages(const Process& process, sim::process::ExitStatus status);
+  void note_known_step(const sim::process::ChildExit& child, const Process& process);
   void note_unmarked_failure(const Process& script, std::optional<sim::process::ExitStatus> status);
   bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
@@ -206,6 +210,7 @@ class TestSteps {
   bool has_failed_after_check_ = false;
   bool has_known_check_ = false;
   bool has_known_message_ = false;
+  std::set<std::vector<std::string>> known_steps_;
   HiddenChecks hidden_;
   std::string recipe_output_;              // Since the last child of make has ended.
   std::set<std::string> failed_checks_;    // The `FAIL:` lines, including redirected ones.

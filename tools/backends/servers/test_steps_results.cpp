@@ -149,10 +149,12 @@ void TestSteps::note_unmarked_failure(const Process& script, std::optional<ExitS
   hidden_.add(checks_hidden_by_lines(*failed, known_lines, read_file_, list_folder_));
 }
 
-// Handles a program that has failed without a `FAIL:` line. An entry for the bare exit code covers
-// all its checks. An exit code that counts the errors would have been 1 for each alone.
-void TestSteps::note_known_messages(const Process& process, ExitStatus status) {
-  if (status.signal != 0 || process.output.empty() || are_known({exit_cause(status, "")})) return;
+// Handles a program that has failed without a `FAIL:` line. Returns true if it has a known message.
+// An entry for the bare exit code covers all its checks. An exit code that counts the errors would
+// have been 1 for each alone.
+bool TestSteps::note_known_messages(const Process& process, ExitStatus status) {
+  if (status.signal != 0 || process.output.empty() || are_known({exit_cause(status, "")}))
+    return false;
   const auto is_known = [&](const std::string& text, bool is_message) {
     return std::ranges::any_of(std::set{1, status.code}, [&](int code) {
       const ExitCause exit = exit_cause(ExitStatus{code}, text, {}, is_message);
@@ -173,10 +175,24 @@ void TestSteps::note_known_messages(const Process& process, ExitStatus status) {
                                &ExitCause::suffix));
     if (!reports_success(line) && is_known(line, is_message)) messages.insert(line);
   }
-  has_known_message_ |= !messages.empty() || is_known(process.output, true);
-  if (messages.empty() || !final_traceback(process.output).frames.empty()) return;
-  if (const std::optional<FailedProgram> failed = failed_program(process, status))
+  if (messages.empty() && !is_known(process.output, true)) return false;
+  has_known_message_ = true;
+  const std::optional<FailedProgram> failed = failed_program(process, status);
+  if (failed && final_traceback(process.output).frames.empty())
     hidden_.add(checks_hidden_by_messages(*failed, messages, read_file_, list_folder_));
+  return true;
+}
+
+void TestSteps::note_known_step(const ChildExit& child, const Process& process) {
+  if (!note_known_messages(process, child.status) || is_make(child.parent_name) ||
+      !process.redirected_output.empty())
+    return;
+  const Process& parent = processes_[child.parent];
+  const ScriptSource source(parent.program, parent.paths_read, read_file_);
+  if (!source.exits_after(child.program) &&
+      !(source.stops_at(child.program) && source.discards_status_of(child.program)) &&
+      !source.count_records_of(child.program).has_other_effect)
+    known_steps_.insert(child.program.arguments);
 }
 
 // An entry for a target covers one test of its recipe. Without a site it does not say which, so
