@@ -170,11 +170,11 @@ void record_guarded_test(Scenario regression, const FailureKey& key, const RunRe
     for (const RunFailure& other : result.failures()) {
       // The steps show whether such a failure comes to end the script before the guarded check.
       if (other.is_known && !failed->steps.empty() && other.key.check == key.check &&
-          other.key.cause.starts_with("FAIL"))
+          key.cause.starts_with("FAIL") && other.key.cause.starts_with("FAIL"))
         guards.others.push_back(FailurePattern::exactly(other.key));
     }
-    return;
   }
+  if (!is_target_cause(key.cause)) return;
   for (const RunFailure& other : continued.failures()) {
     if (other.key.check == key.check && other.key != key && is_target_cause(other.key.cause))
       guards.others.push_back(FailurePattern::exactly(other.key));

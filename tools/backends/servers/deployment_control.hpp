@@ -39,6 +39,7 @@ struct ExpectedFailures {
 
   std::vector<KnownFailure> known;
   FailurePattern guarded;  ///< Empty unless the scenario is a regression.
+  std::string guarded_site;
   GuardedTest guarded_test;
 };
 

@@ -133,6 +133,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
   failures_.known = scenario.known_failures;
   if (scenario.guards) {
     failures_.guarded = scenario.guards->breaks;
+    failures_.guarded_site = scenario.guards->site;
     failures_.guarded_test = scenario.guards->test;
   }
   required_evidence_ = scenario.evidence;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/backends/servers/check_marks.hpp"
 #include "tools/backends/servers/command_programs.hpp"
 #include "tools/backends/servers/compiled_checks.hpp"
 #include "tools/backends/servers/failure_flags.hpp"
@@ -46,16 +47,6 @@ std::string with_marks(const std::string& text, const std::set<std::string>& mes
     marked += piece;
   }
   return marked;
-}
-
-// Returns true for a line such as "ERROR: API tests failed". It is also the key of any other failed
-// check, so its entry covers them all.
-bool is_summary(const std::string& line) {
-  static const LogPattern summary(
-      "(tests|checks|steps|suite|\\(s\\)) (have |has )?(fail|did not)|fail[a-z]* (tests|checks)|"
-      "(^|: )[0-9]+ ([a-z]+ )?(fail|error|problem)|^([a-z]+: )?((smoke )?(test|check) "
-      ")?failed[.!]?$");
-  return summary.match(lower_case(line)).has_value();
 }
 
 // If a summary or the exit code counts the failures, it shows whether all of them have a line.

@@ -16,31 +16,6 @@ using Lines = std::vector<std::string>;
 
 constexpr std::size_t kErrorsMax = 64;
 
-// A check may be about a timeout or about availability, so these nouns alone show no error of the
-// network. Nor does a condition for which the program has waited in vain.
-bool is_transient(const std::string& line) {
-  static const LogPattern error(
-      "connect(ion)? ?(refused|reset|closed|aborted|error|fail)|(not|n't|to) connect|econn|epipe|"
-      "broken.?pipe|urlerror|socket hang|fetch failed|starting up|retrying|will retry|retry in|"
-      "attempt[ =#]+[0-9]|ignoring|continuing");
-  static const LogPattern silence(
-      "timed out|etimedout|unreachable|timeout ?(error|exception|exceeded|expired|of [0-9]|after)|"
-      "code = unavailable|(: |\\(|due to |50[234] |(request|read|write|connect|connection|socket|"
-      "operation|call|rpc|i/"
-      "o|gateway|host|network|server|service|database|db|peer|backend|upstream|"
-      "cache|redis|temporarily)( (is|was))?[ ._]?)(timeout|unavailable)($|[^ a-z]| "
-      "(while|on|for|from|in) )");
-  static const LogPattern response(
-      "waiting for (an? |the )?(response|reply|connection|server|headers|[^ ]+:[0-9]+)"),
-      verdict(
-          "(^| )(expected|want|should|must|still|never|waiting for|did not|within|giving up|gave "
-          "up) ");
-  const std::string text = lower_case(line);
-  return (error.match(text) ||
-          (silence.match(text) && !verdict.match(response.replace_all(text, "")))) &&
-         !line.contains("Assertion") && !line.contains(" is wrong");
-}
-
 bool is_indented(const std::string& line) {
   return line.starts_with(' ') || line.starts_with('\t');
 }
@@ -99,6 +74,31 @@ std::vector<ExitCause> causes_after(const std::vector<std::string>& errors,
 
 }  // namespace
 
+// A check may be about a timeout or about availability, so these nouns alone show no error of the
+// network. Nor does a condition for which the program has waited in vain.
+bool is_transient(const std::string& line) {
+  static const LogPattern error(
+      "connect(ion)? ?(refused|reset|closed|aborted|error|fail)|(not|n't|to) connect|econn|epipe|"
+      "broken.?pipe|urlerror|socket hang|fetch failed|starting up|retrying|will retry|retry in|"
+      "attempt[ =#]+[0-9]|ignoring|continuing");
+  static const LogPattern silence(
+      "timed out|etimedout|unreachable|timeout ?(error|exception|exceeded|expired|of [0-9]|after)|"
+      "code = unavailable|(: |\\(|due to |50[234] |(request|read|write|connect|connection|socket|"
+      "operation|call|rpc|i/"
+      "o|gateway|host|network|server|service|database|db|peer|backend|upstream|"
+      "cache|redis|temporarily)( (is|was))?[ ._]?)(timeout|unavailable)($|[^ a-z]| "
+      "(while|on|for|from|in) )");
+  static const LogPattern response(
+      "waiting for (an? |the )?(response|reply|connection|server|headers|[^ ]+:[0-9]+)"),
+      verdict(
+          "(^| )(expected|want|should|must|still|never|waiting for|did not|within|giving up|gave "
+          "up) ");
+  const std::string text = lower_case(line);
+  return (error.match(text) ||
+          (silence.match(text) && !verdict.match(response.replace_all(text, "")))) &&
+         !line.contains("Assertion") && !line.contains(" is wrong");
+}
+
 bool reports_success(const std::string& line) {
   static const LogPattern success("^[^A-Za-z]*(ok|OK|PASS|[Pp]ass|✓)|(ok|OK|PASS(ED)?|passed)]?$"),
       comparison("[Ee]xpected:? ([^ ,]+),? got:? ([^ )]+)");
@@ -137,6 +137,27 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
       return causes;
   }
   return {};
+}
+
+bool ends_with_failed_assertion(std::string_view output) {
+  constexpr std::size_t kTailBytes = 8 << 10;
+  if (!output.contains("AssertionError")) return false;
+  const Lines lines =
+      split_at(without_colors(
+                   std::string(output.substr(output.size() - std::min(output.size(), kTailBytes)))),
+               '\n');
+  const std::vector<std::string> tracebacks = tracebacks_in(lines);
+  // Node.js ends with the fields of the error.
+  const auto last = std::ranges::find_last_if(lines, [](const std::string& line) {
+    return !line.empty() && line != "}" && !is_indented(line);
+  });
+  if (tracebacks.empty() || !tracebacks.back().contains("AssertionError") || last.empty() ||
+      !tracebacks.back().contains(last.front() + '\n'))
+    return false;
+  static const LogPattern tolerated("[Aa]ttempt|[Rr]etry|[Ee]xpected");
+  const std::string heading = tracebacks.back().substr(0, tracebacks.back().find('\n'));
+  const auto begin = std::ranges::find_last(lines, heading).begin();
+  return begin == lines.begin() || !tolerated.match(*std::prev(begin));
 }
 
 bool has_failed_thread(std::string_view output) {

@@ -24,6 +24,13 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 /// process.
 bool has_failed_thread(std::string_view output);
 
+/// Returns true if `output` ends with the traceback of a failed assertion in Python, Node.js or
+/// Java.
+bool ends_with_failed_assertion(std::string_view output);
+
+/// Returns true for an error of the network, which a test may well tolerate.
+bool is_transient(const std::string& line);
+
 /// Returns true for a line such as "ok: total" or "expected 9, got 9".
 bool reports_success(const std::string& line);
 

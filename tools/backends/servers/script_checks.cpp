@@ -141,21 +141,34 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
   recent.push_back(step.program);
 }
 
-// Either name may have more words than the other. The reason for a skip follows its name.
-std::vector<std::string> ScriptChecks::skips_of(const std::string& cause, bool has_steps) const {
+// The reason for a skip follows its name.
+std::vector<std::string> ScriptChecks::skips_if(const NamePredicate& fits) const {
   static const LogPattern reason("([(,]| - ).*"), value("[A-Za-z_]*[0-9][A-Za-z0-9_]*");
-  const std::set<std::string> check = name_words(cause);
   std::vector<std::string> skips;
   for (const std::string& line : skip_lines_) {
-    const std::set<std::string> name = name_words(reason.replace_all(line, ""));
-    const bool fits = !check.empty() && !name.empty() &&
-                      (std::ranges::includes(check, name) || std::ranges::includes(name, check));
-    if (has_steps && !fits) continue;
+    if (!fits(name_words(reason.replace_all(line, "")))) continue;
     std::string skip = "skip";
     for (const std::string& word : name_words(value.replace_all(line, ""))) skip += ' ' + word;
     skips.push_back(std::move(skip));
   }
   return skips;
+}
+
+// Either name may have more words than the other.
+std::vector<std::string> ScriptChecks::skips_of(const std::string& cause, bool has_steps) const {
+  return skips_if([&, check = name_words(cause)](const std::set<std::string>& name) {
+    return !has_steps ||
+           (!check.empty() && !name.empty() &&
+            (std::ranges::includes(check, name) || std::ranges::includes(name, check)));
+  });
+}
+
+std::vector<std::string> ScriptChecks::skips_about(const std::string& text) const {
+  std::set<std::string> words = name_words(text);
+  for (const char* general : {"exit", "target", "after", "not", "tests"}) words.erase(general);
+  return skips_if([&](const std::set<std::string>& name) {
+    return std::ranges::find_first_of(name, words) != name.end();
+  });
 }
 
 }  // namespace ordeal::tools

@@ -2,6 +2,7 @@
 // Finds the programs with which a script has performed a failed check. A script prints nothing for
 // a check that it skips, so only these programs show that the check still runs.
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -33,8 +34,12 @@ class ScriptChecks {
   /// Returns the announced skips that may concern the check `cause`; see GuardedTest::skips. If the
   /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
   std::vector<std::string> skips_of(const std::string& cause, bool has_steps) const;
+  /// Likewise, for a failure without a `FAIL:` line. Returns those that share a word with `text`.
+  std::vector<std::string> skips_about(const std::string& text) const;
 
  private:
+  using NamePredicate = std::function<bool(const std::set<std::string>&)>;
+
   struct Process {
     bool has_output = false;
     std::set<std::string> failed_steps = {};
@@ -43,6 +48,7 @@ class ScriptChecks {
     bool has_printed_since = false;  // `recent_steps` are from before that.
   };
 
+  std::vector<std::string> skips_if(const NamePredicate& fits) const;
   std::string checking_step(int id, const std::string& line);
   void read_lines(std::string_view bytes, int writer);
   void add_failed_check(const std::string& line, int writer);

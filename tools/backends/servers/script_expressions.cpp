@@ -63,7 +63,7 @@ bool has_failure_message(const std::string& text, const std::string& line) {
 
 bool is_part_of_message(const std::string& literal, const std::string& line) {
   constexpr std::size_t kLettersMin = 4;
-  static const LogPattern name("^[-A-Za-z0-9_./]*$"), other("[^A-Za-z]+"),
+  static const LogPattern name("^[-A-Za-z0-9_./]*$"), other("[ -@[-`{-~\n]+"),
       rest("\\$\\(.*|[$#]?\\{[^}]*$|\\\\$");  // It may be cut at an inner quote.
   // This test is much faster than the patterns, and rejects most strings of an executable.
   bool has_common_text = false;
@@ -78,7 +78,8 @@ bool is_part_of_message(const std::string& literal, const std::string& line) {
     at = line.find(piece.substr(0, piece.find_last_not_of(' ') + 1), at);
     if (at == line.npos) return false;
   }
-  return other.replace_all(constants, "").size() >= kLettersMin;
+  const std::string letters = other.replace_all(constants, "");
+  return letters.size() >= kLettersMin || letters.starts_with('\xe2');  // A symbol such as "✗".
 }
 
 bool has_success_message(const std::string& text) {

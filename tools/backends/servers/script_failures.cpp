@@ -5,7 +5,6 @@
 #include <climits>
 #include <cstdlib>
 #include <filesystem>
-#include <set>
 #include <utility>
 
 #include "tools/backends/servers/test_commands.hpp"
@@ -192,22 +191,22 @@ std::uint64_t counted_failures(const std::vector<std::string>& lines) {
   return counted;
 }
 
-// A closing line such as "Smoke test FAILED" has another form than the checks, or names no check.
-bool has_several_failed_checks(const std::vector<std::string>& lines) {
-  static const LogPattern prefix("^ *(✗|✘|✖|✕|❌|not ok|FAIL(ED)?) "),
-      suffix("[^ ] +\\[?FAIL(ED)?($|[]:])"), duration(" +\\(?[0-9.]+ ?m?s\\)?$"),
-      summary(
-          "(^[^a-z]*((some|all|one or more|smoke|integration) )?"
-          "(tests?|checks?|suite|result|overall)(\\(s\\))?:? |[0-9] +((test|check)[^ ]* )?)"
-          "fail(ed|ures?)?($|[^a-z])|^[^a-z]*fail(ed)?[^a-z]*$");
-  std::array<std::set<std::string>, 2> checks;
-  for (const std::string& line : lines) {
-    const bool has_prefix = prefix.match(line).has_value();
-    if ((has_prefix || suffix.match(line)) && !summary.match(lower_case(line)))
-      checks[has_prefix ? 0 : 1].insert(
-          duration.replace_all(line.substr(line.find_first_not_of(' ')), ""));
+std::map<std::string, std::vector<ExitCause>> listed_checks(std::string_view output) {
+  static const LogPattern parts("^(.*FAIL(ED)?(:| -|]) )(.*)"), separator("[;,] "),
+      files("^([^ ]*[./][^ ]* )+[^ ]*[./][^ ]*$");
+  std::map<std::string, std::vector<ExitCause>> lists;
+  for (const std::string& line : split_at(output, '\n')) {
+    const auto found =
+        is_failed_check(line) ? parts.groups(without_colors(line)) : std::vector<std::string>();
+    if (found.empty()) continue;
+    std::vector<ExitCause>& items = lists[failed_check(line).cause];
+    for (const std::string& item : files.match(found[4])
+                                       ? split_at(found[4], ' ')
+                                       : split_at(separator.replace_all(found[4], "\n"), '\n'))
+      items.push_back(failed_check(found[1] + item));
   }
-  return checks[0].size() > 1 || checks[1].size() > 1 || counted_failures(lines) > 1;
+  std::erase_if(lists, [](const auto& each) { return each.second.size() < 2; });
+  return lists;
 }
 
 bool is_idle_make(const std::vector<std::string>& lines) {
@@ -250,6 +249,14 @@ void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps) {
     } else if (same->suffix == step.exit.suffix && step.status.signal == 0) {
       same->cause = step.exit.cause;  // See printed_errors().
     }
+  }
+}
+
+void prefer_sites(ExitCause target, const std::function<bool(const ExitCause&)>& is_preferred,
+                  FailedSteps& steps) {
+  for (auto& [cause, step] : steps) {
+    target.site = step.name;
+    if (!step.name.empty() && is_preferred(target)) step.exit = target;
   }
 }
 

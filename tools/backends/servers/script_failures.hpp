@@ -2,6 +2,7 @@
 // Distinguishes the failures of a test command that uses no test runner, such as a shell script or
 // a Makefile.
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -46,9 +47,9 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
 /// other targets may not have run.
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output);
 
-/// Returns true if `lines` report more than one failed check in any usual form, such as "✗ money",
-/// "money: FAILED" or "2 failed".
-bool has_several_failed_checks(const std::vector<std::string>& lines);
+/// Returns the items of each `FAIL:` line in `output` that may list several checks, as in
+/// "FAIL: a; b", by the cause of that line. Each item has the cause that it would have alone.
+std::map<std::string, std::vector<ExitCause>> listed_checks(std::string_view output);
 
 /// Returns the number of failures that a summary after the last `FAIL:` line counts, or else 0.
 std::uint64_t counted_failures(const std::vector<std::string>& lines);
@@ -70,12 +71,18 @@ struct FailedStep {
   sim::process::ExitStatus status;
   ExitCause exit;
   ExitCause message = {};  ///< The cause that the end of its output gives, if any.
+  std::string name = {};   ///< Its request_name(), if it has exited by itself.
 };
 /// By a name such as "SIGSEGV of test_money".
 using FailedSteps = std::map<std::string, FailedStep>;
 
 /// Appends the causes of `steps`, unless `causes` has them or their messages already.
 void add_steps(std::vector<ExitCause>& causes, const FailedSteps& steps);
+
+/// Gives a step the key of `target`, with its own name as the site, if that `is_preferred`. The
+/// step has that key if it fails alone.
+void prefer_sites(ExitCause target, const std::function<bool(const ExitCause&)>& is_preferred,
+                  FailedSteps& steps);
 
 /// The failed line of a recipe.
 struct RecipeLine {

@@ -53,6 +53,15 @@ class ScriptSource {
   bool discards_status_of_jobs() const;
   /// Returns true if a failure of `step` leads straight to an exit, as in `step || exit 1`.
   bool exits_after(const sim::process::ExecutedProgram& step) const;
+  /// Like exits_after(), but includes `set -e`.
+  bool ends_at(const sim::process::ExecutedProgram& step) const {
+    return exits_after(step) || (stops_at(step) && discards_status_of(step));
+  }
+  /// Returns true if the script runs `step` only on its way to a `FAIL:` line or a failed exit, or
+  /// in a trap.
+  bool only_cleans_up(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the script is a shell that keeps no failure for a later exit.
+  bool stops_at_first_failure() const;
   /// Returns true if a failure of `step` directly decides the exit code: by exits_after(), by
   /// `set -e`, as the last statement, or through the variable of `exit`.
   bool exits_with(const sim::process::ExecutedProgram& step) const;

@@ -2,6 +2,7 @@
 // script requires in an output.
 
 #include <algorithm>
+#include <ranges>
 
 #include "tools/backends/servers/script_expressions.hpp"
 #include "tools/backends/servers/script_source.hpp"
@@ -65,6 +66,34 @@ RecordCount ScriptSource::count_records_of(const sim::process::ExecutedProgram& 
            (is_check || (jump.match(each.text) && &each < std::to_address(last_check)));
   });
   return count;
+}
+
+bool ScriptSource::only_cleans_up(const sim::process::ExecutedProgram& step) const {
+  static const LogPattern failed_exit("^exit +[1-9]");
+  const auto cleans_up = [this](std::size_t call) {
+    const Statement& own = statements_[call];
+    const auto follows = [&](const Statement& each) {
+      return each.text.starts_with("trap ")
+                 ? &each == &own || (!own.function.empty() && has_word(each.text, own.function))
+                 : &each > &own && own.keyword.empty() && own.connector.empty() &&
+                       !own.text.contains("$(") && each.condition == own.condition &&
+                       each.function == own.function && (own.condition || !own.function.empty()) &&
+                       failed_exit.match(each.text);
+    };
+    return (own.is_in_report && own.condition) || std::ranges::any_of(statements_, follows);
+  };
+  const std::set<std::size_t> calls = named_calls_of(step);
+  const auto is_direct = [&](std::size_t call) {
+    return has_word(statements_[call].text, first_word(step_name(step)));
+  };
+  return std::ranges::any_of(calls, is_direct) &&
+         std::ranges::all_of(calls | std::views::filter(is_direct), cleans_up);
+}
+
+bool ScriptSource::stops_at_first_failure() const {
+  static const LogPattern later_exit("^exit +\"?\\$[^?]|^[A-Za-z_]+\\+=\\(");
+  return !is_python_ && !statements_.empty() && !has_statement(check_patterns().recorded_failure) &&
+         !has_statement(later_exit);
 }
 
 // Returns false if the outcome of statement `index` is discarded, or only chooses a message.

@@ -8,21 +8,32 @@
 #include <string>
 #include <string_view>
 
+#include "tools/backends/servers/check_marks.hpp"
 #include "tools/backends/servers/command_programs.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 
 namespace ordeal::tools {
 
-/// A failed step whose script has recorded that for its exit code.
+/// A failed step whose script has recorded that for its exit code, or that is named like a test.
 struct RecordedStep {
   FailedStep failure;
-  std::string name;
   std::vector<std::string> arguments;
   bool has_no_other_effect = false;  ///< Its status changes only the exit code and some messages.
+  bool is_certain = true;            ///< The source of its script shows the record.
   ExitCause announcement = {};  ///< The cause that the script's message about it gives, if any.
 };
-/// By their keys in StepFailures::fatal().
-using RecordedSteps = std::map<std::string, RecordedStep>;
+
+/// Shows where a program has failed if its exit code does not.
+struct ExitSites {
+  void add(const ExitSites& other);
+
+  std::map<std::string, RecordedStep> steps;  ///< By their keys in StepFailures::fatal().
+  std::vector<CheckMark> marks;               ///< Except those about `steps`.
+  std::set<std::string> programs;  ///< The request_name() of each step with one of these sites.
+  /// If the script stops at its first failure: the name of its last step, or "after" and that name
+  /// if the step has succeeded.
+  std::string last_step;
+};
 
 /// Observes the processes of one test command. A step is left out if a `FAIL:` line names its
 /// failure. An exit code counts only if the script has recorded several failures, as in
@@ -53,12 +64,20 @@ class StepFailures {
   /// Sets the site of each target in `causes` to the name of the line at which make has reported
   /// it.
   void locate_targets(std::vector<ExitCause>& causes) const;
-  /// Returns the steps that the command itself has recorded.
-  RecordedSteps recorded_steps() const;
+  /// REQUIRES: the command has failed.
+  ExitSites exit_sites() const;
+  /// Returns the heading and the step before each `FAIL:` line with this cause, if that does not
+  /// name its check. Returns no sites for any other line.
+  std::set<std::string> sites_of_check(const std::string& cause) const;
   /// Returns true if the command's `status` only passes one of those on.
   bool is_passed_on(sim::process::ExitStatus status) const;
 
  private:
+  struct RecentStep {
+    sim::process::ExecutedProgram program;
+    std::string site;  // See ExitSites::last_step.
+  };
+
   struct Process {
     bool passes_on(sim::process::ExitStatus status) const;
 
@@ -66,12 +85,21 @@ class StepFailures {
     FailedSteps failures;                // The crashes of its steps, and those that they pass on.
     FailedSteps unnoticed_crashes;       // Those of `lost` that no message of it can concern.
     FailedSteps latest;                  // Those of its last step, until a `FAIL:` line names them.
-    RecordedSteps recorded;
+    std::map<std::string, RecordedStep> recorded;
+    // The sites of the other failed children, by their arguments, until they succeed.
+    std::map<std::vector<std::string>, ExitSites> inherited;
+    std::vector<RecentStep> recent_steps;
+    std::string heading;
+    std::size_t heading_end = 0;  // The part of `output` before it has been searched for headings.
+    std::set<std::string> announcements;  // The lines after `recorded` steps.
+    std::optional<std::size_t> step_end;  // The position of the next one in `visible_output`.
+    bool has_stopped = false;             // Any further steps only clean up.
     // The last child that has failed. Utilities count only if this process is make.
     std::optional<RecipeLine> last_failure;
     FailedSteps lost;  // They count only if it succeeds.
     bool has_redirected_output = false;
     bool has_failed_check = false;
+    bool has_failed_child_check = false;
     bool has_recorded_failure = false;
     bool ends_with_failure = false;  // Only successful utilities have run since the last one.
     bool exits_at_failure = false;   // Its source then ends it, as in `step || exit 1`.
@@ -83,11 +111,16 @@ class StepFailures {
                                         int script);
   void note_failure(const sim::process::ChildExit& child, const Process& step, int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
+  void note_sites(const sim::process::ChildExit& child, const Process& step, int script);
+  void note_check(const std::string& line, int id);
+  const RecentStep* last_step(const Process& process, int id) const;
+  ExitSites sites_of(const Process& process, int id) const;
 
   const CommandPrograms& programs_;
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
   std::set<std::string> all_, failed_tests_;
   FailedSteps lost_;
+  std::map<std::string, std::set<std::string>> check_sites_;  // By cause.
   RecipeLine last_line_;
   std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.
 };

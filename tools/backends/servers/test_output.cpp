@@ -52,6 +52,8 @@ struct OutputPatterns {
       "^(=+ )?(no tests ran|[0-9]+ (skipped|deselected)).* in [0-9]|^ *Tests:? +[0-9]+ skipped|"
       "^s+ +\\[100%]$|tests? collected.* in [0-9]|"
       "\\[no test files]$|no tests to run]?$|^ok .*\\(cached\\)"};
+  LogPattern empty_summary{"^0 ((tests|checks) )?passed, 0 failed\\.?$"},
+      other_results{"[1-9][0-9]* (test|check)|PASS|✓"};
   LogPattern some_tests{
       "[1-9][0-9]* pass(ed|ing)|^.  PASSED  . [1-9]|"
       "^[.sxX]*\\.[.sxX]* +\\[ *[0-9]+%]$"};
@@ -98,7 +100,8 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
   };
   if (!is_node_empty && std::ranges::any_of(report.cases, is_evidence)) return false;
   bool is_empty = (report.is_present && !has(patterns.node_dots)) || is_node_empty ||
-                  has(patterns.no_tests) || files.has_only_skips;
+                  has(patterns.no_tests) || files.has_only_skips ||
+                  (has(patterns.empty_summary) && !has(patterns.other_results));
   std::uint64_t count = 0;  // The number of tests that unittest has found.
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns.totals) {

@@ -7,6 +7,7 @@
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -26,6 +27,11 @@ bool are_servers_ready(const Supervision& supervision) {
     const SupervisedNode& node = entry.second;
     return !node.has_failed && (node.unready_since || node.restarts_at || node.is_shutting_down);
   });
+}
+
+// A copy of a report is a fixture, or has an original that counts.
+bool copies_files(const std::string& program) {
+  return contains({"cp", "git", "install", "tar", "unzip"}, program);
 }
 
 // A script that cannot be written keeps its known failure, so the control run decides nothing.
@@ -304,8 +310,10 @@ void TestRunner::execute(Execution& execution) {
   command.on_redirected_output = [&execution, host](std::string_view bytes, int process) {
     execution.make_folders.add(bytes, *host, process);
   };
-  command.on_file_created = [&execution](const std::string& path, int) {
-    if (is_report_name(path)) execution.reports.insert(path);
+  command.on_file_created = [&execution](const std::string& path, int process) {
+    const CommandPrograms::Process* creator = execution.programs.find(process);
+    if (is_report_name(path) && (creator == nullptr || !copies_files(creator->program.name)))
+      execution.reports.insert(path);
   };
   command.on_child_exit = std::bind_front(&TestRunner::on_child_exit, this, std::ref(execution));
   follow_steps(execution, command);

@@ -108,7 +108,7 @@ class TestRunner final : public DeploymentPhase {
     std::vector<ReportedTest> unaffected = {};          // See note_unaffected_step().
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
     std::optional<TestSteps> steps = {};                // See follow_steps().
-    std::optional<ScriptChecks> checks = {};            // Set if a `FAIL:` line is guarded.
+    std::optional<ScriptChecks> checks = {};  // Set if a failure without a test is guarded.
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }
@@ -125,20 +125,29 @@ class TestRunner final : public DeploymentPhase {
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
   void check_guarded_test(const Execution& execution, TestOutput output, bool has_passed);
-  void check_guarded_script(const Execution& execution);
+  void check_guarded_script(const Execution& execution, const TestOutput& output);
+  std::optional<std::vector<std::string>> guarded_steps(const Execution& execution,
+                                                        const TestOutput& output) const;
   void check_guarded_steps(const std::function<bool(const std::string&)>& has_run);
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_exit(const Execution& execution, const ExitCause& exit,
                  sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution, const TestOutput& output);
   void note_ignored_guarded_step(const Execution& execution, bool has_runner);
-  void locate_exit(const Execution& execution, FailedSteps& steps,
+  bool is_known(const Execution& execution, protocols::ViolationKey key) const;
+  bool is_known_by_site(const Execution& execution, const ExitCause& exit) const;
+  void locate_checks(const Execution& execution, std::vector<ExitCause>& causes) const;
+  bool locate_exit(const Execution& execution, sim::process::ExitStatus status,
+                   const ExitSites& sites, FailedSteps& steps,
                    std::vector<ExitCause>& causes) const;
+  void add_marked_checks(const Execution& execution, sim::process::ExitStatus status,
+                         const std::vector<CheckMark>& marks, bool is_located,
+                         std::vector<ExitCause>& causes) const;
   void add_failed_steps(const Execution& execution, sim::process::ExitStatus status,
                         TestOutput& output) const;
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
-  void note_known_checks(const Execution& execution,
+  void note_known_checks(const Execution& execution, const TestOutput& output,
                          std::optional<sim::process::ExitStatus> status);
   const ForcedChecks* forced_checks(const Test& test) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,

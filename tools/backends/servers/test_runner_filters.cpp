@@ -1,5 +1,5 @@
 // Implements the part of TestRunner that drops the failures which a command has only quoted, or has
-// retried with success, and adds those that it has not printed.
+// retried with success, and prepares the control runs that remove its known failures.
 
 #include <algorithm>
 
@@ -73,48 +73,25 @@ void TestRunner::drop_retried_failures(const Execution& execution, TestOutput& o
   output.has_retried_step = count > 0 && are_known(*execution.test, output.failed);
 }
 
-// Without a message, only its program separates one failure of a step from another.
-// REQUIRES: the command has failed with `status`.
-void TestRunner::add_failed_steps(const Execution& execution, sim::process::ExitStatus status,
-                                  TestOutput& output) const {
-  if (!output.cases.empty() || !execution.progress.test_events().empty()) return;
-  if (execution.failed_steps.is_passed_on(status)) {
-    std::erase_if(output.script_causes,
-                  [](const ExitCause& each) { return !each.is_step && each.site.empty(); });
-  }
-  FailedSteps steps = execution.failed_steps.fatal(status);
-  execution.failed_steps.locate_targets(output.script_causes);
-  locate_exit(execution, steps, output.script_causes);
-  // A step needs no key of its own if its message is known.
-  for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
-    for (ExitCause message : {step.failure.message, step.announcement}) {
-      message.cause = exit_cause(status, "").cause + message.suffix;
-      if (steps.contains(cause) && !message.suffix.empty() &&
-          control_.failures().is_known(execution.test->name, {"", message.cause, message.site}))
-        steps.at(cause).exit = message;
-    }
-  }
-  add_steps(output.script_causes, steps);
-}
-
 // Handles a command whose failures are all known. Records how a control run can make them vanish.
 // If a step simply succeeded there, it would hide its own checks. Edits therefore come first, and a
 // doubt that has no edits must remain.
-void TestRunner::note_known_checks(const Execution& execution,
+void TestRunner::note_known_checks(const Execution& execution, const TestOutput& output,
                                    std::optional<sim::process::ExitStatus> status) {
   const std::string& name = execution.test->name;
   if (!execution.steps || control_.failures().is_known(name, {})) return;
   const TestSteps& steps = *execution.steps;
-  const auto is_known = [&](const std::string& cause, const std::string& site) {
-    return control_.failures().is_known(name, {"", cause, site});
-  };
   ForcedChecks forced = steps.hidden_checks().forced;
   const bool has_edits = !forced.edits.empty();
-  const std::string exit = status ? exit_cause(*status, "").cause : "";
-  if (status && !is_known(exit, "") && (has_edits || !steps.has_unmarked_failure())) {
+  if (status && !is_known(execution, {"", exit_cause(*status, "").cause}) &&
+      (has_edits || !steps.has_unmarked_failure())) {
     if (!has_edits) forced.steps = steps.known_steps();
-    for (const auto& [cause, step] : execution.failed_steps.recorded_steps()) {
-      if (step.has_no_other_effect && (is_known(exit, step.name) || is_known(cause, "")))
+    for (const auto& [cause, step] : execution.failed_steps.exit_sites().steps) {
+      const auto names_step = [&](const ExitCause& each) {
+        return each.cause == cause || (each.site == step.failure.name && !each.is_step &&
+                                       is_known_by_site(execution, each));
+      };
+      if (step.has_no_other_effect && std::ranges::any_of(output.script_causes, names_step))
         forced.steps.insert(step.arguments);
     }
   }
@@ -126,26 +103,6 @@ void TestRunner::note_known_checks(const Execution& execution,
   if (!steps.has_known_check() && !has_known_error) return;
   for (const std::string& line : split_at(execution.output, '\n'))
     facts.lines.insert(last_line(line));
-}
-
-// An exit code says nothing about the steps that have failed, so each becomes a site of it, and
-// leaves `steps`. If an entry covers all sites, several steps keep their own causes instead.
-void TestRunner::locate_exit(const Execution& execution, FailedSteps& steps,
-                             std::vector<ExitCause>& causes) const {
-  const auto is_bare = [](const ExitCause& each) {
-    return !each.is_step && each.site.empty() && each.suffix.empty();
-  };
-  const RecordedSteps recorded = execution.failed_steps.recorded_steps();
-  const auto bare = std::ranges::find_if(causes, is_bare);
-  if (bare == causes.end() || recorded.empty()) return;
-  const std::string exit = bare->cause;
-  if (recorded.size() > 1 && control_.failures().is_known(execution.test->name, {"", exit, ""}))
-    return;
-  causes.erase(bare);
-  for (const auto& [cause, step] : recorded) {
-    steps.erase(cause);
-    causes.push_back({exit, step.name});
-  }
 }
 
 }  // namespace ordeal::tools

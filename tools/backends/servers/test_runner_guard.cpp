@@ -10,6 +10,7 @@
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/scenario/site_source.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -90,11 +91,13 @@ std::string doubt_about_unlisted_test(const std::string& name) {
 
 }  // namespace
 
-// Returns true if the scenario is a regression of one of this command's tests, checks or targets.
+// Returns true if the scenario is a regression of one of this command's tests, checks, targets or
+// exits.
 bool TestRunner::is_guarded(const Test& test) const {
   const FailurePattern& guarded = control_.failures().guarded;
   return (!guarded.subject.empty() || is_target_cause(guarded.cause) ||
-          is_check_cause(guarded.cause)) &&
+          is_check_cause(guarded.cause) || guarded.cause.starts_with("exit ") ||
+          guarded.cause.starts_with("SIG")) &&
          guarded.check == FailurePattern::of({.check = test.name}).check;
 }
 
@@ -109,7 +112,7 @@ protocols::ViolationKey TestRunner::guarded_key() const {
 void TestRunner::check_guarded_test(const Execution& execution, TestOutput output,
                                     bool has_passed) {
   const protocols::ViolationKey key = guarded_key();
-  if (key.subject.empty()) return check_guarded_script(execution);
+  if (key.subject.empty()) return check_guarded_script(execution, output);
   if (key.subject.ends_with(".t") || key.cause.ends_with(".t")) {
     for (const ProveResult& each : execution.progress.prove_results()) {
       if (each.test.result != ReportedTest::Result::failed) output.cases.push_back(each.test);
@@ -161,28 +164,51 @@ void TestRunner::check_guarded_test(const Execution& execution, TestOutput outpu
   if (failed->file.empty() && !files.empty()) failed->file = files.front();
 }
 
-// Handles a guarded target or `FAIL:` line.
-void TestRunner::check_guarded_script(const Execution& execution) {
+// Returns the programs that have led to the guarded failure, or nothing if that has not occurred.
+std::optional<std::vector<std::string>> TestRunner::guarded_steps(const Execution& execution,
+                                                                  const TestOutput& output) const {
+  const FailurePattern& guarded = control_.failures().guarded;
+  if (is_check_cause(guarded.cause)) return execution.checks->steps_of(guarded.literal_key().cause);
+  const auto is_own = [&](const ExitCause& each) {
+    return guarded.matches(property_failure(execution.test->name, {"", each.cause}));
+  };
+  if (std::ranges::none_of(output.script_causes, is_own) &&
+      std::ranges::none_of(output.masked_causes, is_own))
+    return std::nullopt;
+  const std::string& site = control_.failures().guarded_site;
+  if (!site.empty() && execution.checks->has_run(site)) return std::vector{site};
+  std::vector steps(std::from_range, execution.failed_steps.exit_sites().programs);
+  std::erase_if(steps, [&](const std::string& each) { return !execution.checks->has_run(each); });
+  return steps;
+}
+
+// Handles a guarded target, exit or `FAIL:` line. A runner's skips concern its tests.
+void TestRunner::check_guarded_script(const Execution& execution, const TestOutput& output) {
   const std::string cause = control_.failures().guarded.literal_key().cause;
   guard_doubt_.reset();
-  if (!execution.checks) {
+  if (is_target_cause(cause)) {
     if (!execution.steps->has_target_run(cause))
       guard_doubt_ = "make has not run the " + cause + "; if it was renamed, update guards.breaks";
     if (execution.steps->has_failed_prerequisite(cause))
       guard_doubt_ = "a prerequisite of the " + cause + " has failed, and may not have prepared it";
-    return;
   }
   const ScriptChecks& checks = *execution.checks;
   const GuardedTest& kept = control_.failures().guarded_test;
+  const auto skips = [&](const std::vector<std::string>& steps) {
+    const std::string& site = control_.failures().guarded_site;
+    if (is_check_cause(cause)) return checks.skips_of(cause, !steps.empty());
+    if (!output.cases.empty()) return std::vector<std::string>();
+    return checks.skips_about(cause + ' ' + (count_locations(site) == 0 ? site : ""));
+  };
   std::multiset allowed(std::from_range, kept.skips);
-  for (const std::string& skip : checks.skips_of(cause, !kept.steps.empty())) {
+  for (const std::string& skip : skips(kept.steps)) {
     if (!allowed.extract(skip).empty()) continue;
     guard_doubt_ = "a script prints that it skips a check, which may be \"" + cause +
                    "\"; if that is another one, add \"" + skip + "\" to guards.skips";
   }
   check_guarded_steps(std::bind_front(&ScriptChecks::has_run, &checks));
-  if (const auto steps = checks.steps_of(cause); steps && !control_.guarded_test())
-    control_.guarded_test() = {.steps = *steps, .skips = checks.skips_of(cause, !steps->empty())};
+  if (const auto steps = guarded_steps(execution, output); steps && !control_.guarded_test())
+    control_.guarded_test() = {.steps = *steps, .skips = skips(*steps)};
 }
 
 // See GuardedTest::steps.
@@ -206,7 +232,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
       printed_failures(lost.empty() ? std::string_view() : execution.output);
   for (const std::string& check : lost) {
     const bool is_visible = std::ranges::contains(printed, check, &ExitCause::cause);
-    if (!is_visible || !output.cases.empty() || control_.failures().is_known(name, {"", check}) ||
+    if (!is_visible || !output.cases.empty() || is_known(execution, {"", check}) ||
         follows_server_failure(execution, {"", check}))
       continue;
     suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + check +
@@ -222,6 +248,12 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
                         kUnconfirmedFailureCode);
   }
   const bool has_runner = !output.cases.empty() || !execution.progress.test_events().empty();
+  if (!is_excused && !has_runner && ends_with_failed_assertion(execution.output)) {
+    suspicions_.emplace(name +
+                            " succeeded, but its output ends with a failed assertion; it must "
+                            "exit with an error after that",
+                        kUnconfirmedFailureCode);
+  }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {
     if (is_excused || (has_runner && step.status.signal == 0)) continue;
     suspicions_.emplace(name + " succeeded despite the " + cause +
@@ -250,10 +282,12 @@ void TestRunner::note_ignored_guarded_step(const Execution& execution, bool has_
   // Such a key does not show which step has failed.
   for (const std::string& step : execution.failed_steps.failed_tests())
     suspicions_.emplace(name + " succeeded although " + step + " failed", kUnrunTestCode);
-  if (cause.ends_with(')') &&
-      std::ranges::any_of(split_at(execution.output, '\n'), [&](auto& line) {
-        return cause.ends_with('(' + exit_message_pattern(line) + ')');
-      }))
+  const auto is_guarded_message = [&](const std::string& line) {
+    return cause.ends_with(')') && cause.ends_with('(' + exit_message_pattern(line) + ')');
+  };
+  if (std::ranges::any_of(split_at(execution.output, '\n'), is_guarded_message) ||
+      std::ranges::contains(failed_marks(execution.output), control_.failures().guarded_site,
+                            &CheckMark::name))
     suspicions_.emplace(name + " succeeded, but still prints the message of the guarded failure",
                         kUnrunTestCode);
 }

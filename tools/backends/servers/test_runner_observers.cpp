@@ -98,14 +98,14 @@ bool TestRunner::is_listed(const Test& test, const ReportedTest& failed) const {
 // Returns false if `event` is a question whose answer is no.
 bool TestRunner::accepts(const Execution& execution, const RunnerEvent& event, int process) const {
   using enum RunnerEvent::Kind;
-  const auto is_known = std::bind_front(&TestRunner::is_listed, this, std::cref(*execution.test));
+  const auto is_named = std::bind_front(&TestRunner::is_listed, this, std::cref(*execution.test));
   if (event.kind == keep_going) return control_.failures().has_entry_for(execution.test->name);
-  if (event.kind == known) return is_known(event.test);
+  if (event.kind == known) return is_named(event.test);
   if (event.kind == known_error)
     return control_.failures().is_known(execution.test->name, key_of_test(event.test));
   if (event.kind != mask) return true;
   const std::vector<ReportedTest> tests = execution.progress.maskable_failures(process);
-  return !tests.empty() && std::ranges::all_of(tests, is_known);
+  return !tests.empty() && std::ranges::all_of(tests, is_named);
 }
 
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
@@ -208,7 +208,7 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   sim::process::Host* host = sim::process::Host::of(*test.node);
   observe(command, host, execution.passed_runners);
   observe(command, host, execution.retried_steps);
-  if (is_guarded(test) && is_check_cause(control_.failures().guarded.cause))
+  if (is_guarded(test) && control_.failures().guarded.subject.empty())
     execution.checks.emplace(execution.programs);
   prepend(command.on_program_start, [&execution](const auto& program, int process, int parent) {
     execution.programs.on_program_start(program, process, parent);
@@ -281,9 +281,7 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   sim::process::Host& host = *sim::process::Host::of(*test.node);
   TestSteps& steps = execution.steps.emplace(
       std::bind_front(&TestRunner::read_output, this, std::cref(execution)), file_reader(test),
-      [this, &test](const protocols::ViolationKey& key) {
-        return control_.failures().is_known(test.name, key);
-      },
+      std::bind_front(&TestRunner::is_known, this, std::cref(execution)),
       [&](const std::string& name) {
         return name.empty() ? expected.has_entry_for(test.name)
                             : expected.is_known_at_any_site(test.name, {name, ""});

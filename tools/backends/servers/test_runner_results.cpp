@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/check_marks.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_runner.hpp"
@@ -161,12 +162,14 @@ void TestRunner::add_script_causes(const Execution& execution, std::optional<Exi
                                    TestOutput& output) const {
   const std::optional<TestSteps>& steps = execution.steps;
   if (steps) output.masked_causes = steps->masked_causes();
+  locate_checks(execution, output.masked_causes);
   if (status && status->is_success()) return;
   const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
   output.script_causes =
       status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
                                execution.make_folders)
              : printed_failures(text, execution.make_folders);
+  locate_checks(execution, output.script_causes);
   if (status) add_failed_steps(execution, *status, output);
 }
 
@@ -205,7 +208,8 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         "as it ends");
   } else if (has_steps && output.cases.empty() && output.masked_causes.empty() &&
              std::ranges::none_of(output.script_causes, &ExitCause::is_step) &&
-             has_several_failed_checks(output.lines)) {
+             std::max({counted_failures(output.lines), failed_marks(execution.output).size()}) >
+                 std::max(output.script_causes.size(), 1UZ)) {
     withhold(
         " has several failed checks, which its known failure cannot distinguish; begin the line "
         "of each with `FAIL: `");
@@ -305,7 +309,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
     if (!has_passed) {
-      note_known_checks(execution, status);
+      note_known_checks(execution, output, status);
       note_hidden_steps(execution, output, is_undecided,
                         !status || status->signal != 0 || !output.explains_exit(status->code) ||
                             !other_failures.empty() || has_dead_runner);
@@ -367,9 +371,9 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     const char* beyond =
         failed == nullptr && !other_failures.empty() ? ", beyond its known tests" : "";
     properties_.report(test.property, key, text + phase + beyond, std::move(sections));
-    const bool is_known = control_.failures().is_known(test.name, key);
-    are_known &= is_known;
-    follows_known_test |= is_known;
+    const bool is_listed = control_.failures().is_known(test.name, key);
+    are_known &= is_listed;
+    follows_known_test |= is_listed;
   };
   const auto report_all = [&](const std::vector<ExitCause>& causes) {
     for (const ExitCause& exit : causes) {

@@ -216,6 +216,9 @@ std::optional<int> TestSteps::mask_recipe(const Recipe& recipe, const std::strin
   FailedSteps steps = recipe.steps;
   if (!masked_tests_.empty())  // The other steps may be their runners.
     std::erase_if(steps, [](const auto& each) { return each.second.status.signal == 0; });
+  if (!are_known({recipe.target}))
+    prefer_sites(
+        recipe.target, [this](const ExitCause& each) { return are_known({each}); }, steps);
   add_steps(causes, steps);
   const auto is_masked = [this](const std::string& check) {  // It may be only a part of a line.
     const auto has_check = [&](const std::string& line) { return line.ends_with(check); };

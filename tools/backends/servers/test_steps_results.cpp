@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "tools/backends/servers/check_marks.hpp"
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
@@ -175,6 +176,13 @@ bool TestSteps::note_known_messages(const Process& process, ExitStatus status) {
                                &ExitCause::suffix));
     if (!reports_success(line) && is_known(line, is_message)) messages.insert(line);
   }
+  for (const CheckMark& mark : failed_marks(process.output)) {
+    const auto is_known_at = [&](const std::string& site) {
+      return is_known_({"", "exit 1", site}) || is_known_({"", exit_cause(status, "").cause, site});
+    };
+    if (is_known_at(mark.name) || is_known_at(request_name(process.program)))
+      messages.insert(mark.line);
+  }
   if (messages.empty() && !is_known(process.output, true)) return false;
   has_known_message_ = true;
   const std::optional<FailedProgram> failed = failed_program(process, status);
@@ -189,9 +197,7 @@ void TestSteps::note_known_step(const ChildExit& child, const Process& process) 
     return;
   const Process& parent = processes_[child.parent];
   const ScriptSource source(parent.program, parent.paths_read, read_file_);
-  if (!source.exits_after(child.program) &&
-      !(source.stops_at(child.program) && source.discards_status_of(child.program)) &&
-      !source.count_records_of(child.program).has_other_effect)
+  if (!source.ends_at(child.program) && !source.count_records_of(child.program).has_other_effect)
     known_steps_.insert(child.program.arguments);
 }
 

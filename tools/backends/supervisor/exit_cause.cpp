@@ -332,6 +332,19 @@ bool ends_with_error(std::string_view output) {
   return error.match(last_line(output)).has_value();
 }
 
+// Returns the source location that an error message gives, or else the name that a program has not
+// found. A general handler prints the same words for all such errors.
+std::string site_in_message(const std::string& line, bool is_message) {
+  static const LogPattern location("^([^ :]*/)?([^ :/]+\\.[a-z]+:[0-9]+): "),
+      name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
+  if (const auto parts = frame_patterns().perl.groups(line); !parts.empty())
+    return parts[2] + ':' + parts[3];
+  if (!is_message) return "";
+  if (const auto parts = location.groups(line); !parts.empty()) return parts[2];
+  const std::vector<std::string> parts = name.groups(line);
+  return parts.empty() ? "" : parts[3];
+}
+
 }  // namespace
 
 std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
@@ -387,12 +400,9 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
       detail += ", " + words;
   }
   if (!detail.empty()) suffix += " (" + detail + ')';
-  const std::vector<std::string> died_at =
-      frame_patterns().perl.groups(status.code != 0 ? last_line(output) : "");
   return {ending + suffix,
-          frame             ? site_with_caller(frame->location, caller)
-          : died_at.empty() ? ""
-                            : died_at[2] + ':' + died_at[3],
+          frame ? site_with_caller(frame->location, caller)
+                : site_in_message(status.code != 0 ? last_line(output) : "", has_message),
           suffix};
 }
 
