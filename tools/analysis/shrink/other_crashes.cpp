@@ -77,8 +77,8 @@ std::optional<std::string> doubt_about_known_failures(const Scenario& regression
 
 bool has_ambiguous_key(const RegressionGuard& guards) {
   return std::ranges::any_of(guards.others, [&](const FailurePattern& other) {
-    const bool is_other_caller = other.site != without_caller(other.site) &&
-                                 without_caller(other.site) == without_caller(guards.site);
+    const bool is_other_caller =
+        has_caller(other.site) && without_caller(other.site) == without_caller(guards.site);
     return !is_other_caller && matches_any_site(other, guards.breaks.literal_key());
   });
 }

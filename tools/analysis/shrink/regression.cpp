@@ -120,7 +120,8 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
 // An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
 // with its faults and its end postponed by that time, or nullopt if the service began early or
 // not within a minute. It begins with the first successful update, because a server may serve reads
-// earlier. If none succeeded, the start-up has taken the whole run.
+// earlier. If none succeeded, the start-up has taken the whole run. Without a workload, the service
+// begins when the servers are ready.
 std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
   if (!scenario.traits().runs_processes) return std::nullopt;
   const auto& operations = result.history.operations();
@@ -131,10 +132,13 @@ std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResu
   const auto served = std::ranges::find_if(operations, [&](const checkers::Operation& each) {
     return each.is_ok() && is_update(each) == has_updates;
   });
-  if (scenario.clients.count == 0 || scenario.workload.is_script_only()) return std::nullopt;
+  const bool has_workload = scenario.clients.count != 0;
+  if (has_workload ? scenario.workload.is_script_only() : !scenario.steps.empty())
+    return std::nullopt;
+  const sim::Duration first_service =
+      served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated;
   const sim::Duration delay =
-      (served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated) -
-      result.setup_time;
+      (has_workload ? first_service : result.cluster.startup) - result.setup_time;
   if (delay >= kRecoveryTimeMax) return std::nullopt;
   if (3 * delay < scenario.run_time) return std::nullopt;
   Scenario later = scenario.random_faults.empty() && !scenario.each_fault
@@ -285,10 +289,9 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   const auto is_own = [&](const KnownFailure* known) {
     const RegressionGuard& guards = *regression.guards;
     const std::string& site = known->pattern.site;
-    const bool has_caller = without_caller(guards.site) != guards.site;
     const bool is_same_site =
         known->pattern.source.empty() || guards.site_source.empty()
-            ? FailurePattern{.site = has_caller ? site : without_caller(site)}.matches(
+            ? FailurePattern{.site = has_caller(guards.site) ? site : without_caller(site)}.matches(
                   {.site = guards.site})
             : is_same_source(known->pattern.source, guards.site_source);
     return is_same_site && (known->needs.empty() || has_fault_like(regression, known->needs));

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -21,16 +22,37 @@ struct AssertionFormat {
   bool frames_follow;  // The nearest frame is the innermost in either direction.
 };
 
-// Returns the site of the first of `lines` that is a frame outside libraries, or an empty string.
-std::string first_own_site(const LogPattern& frame, const std::ranges::range auto& lines) {
+// Returns the site of the first of `lines` that is a frame outside libraries, or an empty string. A
+// test may call one helper for several checks, so the site of a helper includes its caller. The
+// frames of Python end at the heading of their traceback; any others are consecutive.
+std::string first_own_site(const AssertionFormat& format, const std::ranges::range auto& lines) {
+  constexpr std::size_t kGapMax = 2;
   static const LogPattern library(
       "[/( ](lib/python[0-9.]*|node_modules)/|node:|at "
-      "(org\\.(junit|assertj|hamcrest|testng)|junit|java)\\.");
+      "(org\\.(junit|assertj|hamcrest|testng)|junit|java|jdk|sun)\\."),
+      helper("^ *(at (async )?|❯ )[A-Za-z_$][A-Za-z0-9_$.]* ?[ (][^ ]*:[0-9]"),
+      frame("^[ \t]*(at|❯) "), heading("^(Traceback |During handling|The above exception)");
+  std::string site;
+  std::size_t gap = 0;
   for (const std::string& line : lines) {
-    const Lines parts = frame.groups(line);
-    if (!parts.empty() && !library.match(line)) return parts[parts.size() - 2] + ':' + parts.back();
+    if (!site.empty() &&
+        (format.frames_follow ? !frame.match(line) || gap++ > kGapMax : !!heading.match(line)))
+      break;
+    const Lines parts = format.frame.groups(line);
+    if (parts.empty() || library.match(line)) continue;
+    const std::string location = parts[parts.size() - 2] + ':' + parts.back();
+    if (!site.empty()) return location == site ? site : site_with_caller(site, location);
+    site = location;
+    if (format.frames_follow && !helper.match(line)) break;
   }
-  return "";
+  return site;
+}
+
+// A pattern without the caller must still match.
+std::string with_subtest(const std::string& site, const std::string& subtest) {
+  const std::string location = without_caller(site);
+  return location + (site.empty() || subtest.empty() ? "" : " ") + subtest +
+         site.substr(location.size());
 }
 
 std::string assertion_site(const Lines& section) {
@@ -50,10 +72,9 @@ std::string assertion_site(const Lines& section) {
         section, [&](const std::string& line) { return format.failure.match(line).has_value(); });
     if (failure == section.end()) continue;
     const std::string site =
-        format.frames_follow
-            ? first_own_site(format.frame, std::span(failure, section.end()))
-            : first_own_site(format.frame,
-                             Lines(std::make_reverse_iterator(failure + 1), section.rend()));
+        format.frames_follow ? first_own_site(format, std::span(failure, section.end()))
+                             : first_own_site(format, Lines(std::make_reverse_iterator(failure + 1),
+                                                            section.rend()));
     if (!site.empty()) return site;
   }
   return "";
@@ -84,7 +105,7 @@ Lines assertion_sites(const std::string& name, const std::vector<Lines>& section
     std::string site = assertion_site(section);
     const Lines parts = pytest_subtest.groups(section.front());
     if (!parts.empty() && !name.ends_with(parts[2]))
-      site += (site.empty() ? "" : " ") + subtest_pattern(parts[2]);
+      site = with_subtest(site, subtest_pattern(parts[2]));
     const bool is_error = (section.front().starts_with("ERROR: ") && has_match(section, rule)) ||
                           (full_heading.match(section.front()) && has_match(section, exception));
     if ((!site.empty() || is_error) && !std::ranges::contains(sites, site)) sites.push_back(site);
@@ -140,7 +161,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
                             : Lines{assertion_site(split_at(test.details, '\n'))};
     for (const std::string& site : sites) {
       located.push_back(test);
-      located.back().site = site + (site.empty() || test.subtest.empty() ? "" : " ") + test.subtest;
+      located.back().site = with_subtest(site, test.subtest);
     }
   }
   failed = std::move(located);

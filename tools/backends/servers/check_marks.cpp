@@ -31,7 +31,7 @@ struct MarkForm {
 const std::array<MarkForm, 6>& mark_forms() {
   static const std::array<MarkForm, 6> forms = {
       {{LogPattern("^[^ :]+:[0-9]+:([A-Za-z_0-9]+):FAIL")},  // Unity
-       {LogPattern("^ *(✗|✘|✖|✕|❌|\\[?(NG|FAIL|FAILED|not ok)]? ) *([^ ].*)"), 3},
+       {LogPattern("^ *(✗|✘|✖|✕|❌|::error[^:]*::|\\[?(NG|FAIL|FAILED|not ok)]? ) *([^ ].*)"), 3},
        {LogPattern("^(.*[^ .:])[ .:]* \\[?(FAIL|FAILED|✗|✘|✖|✕|❌)($|[]:!]| +\\()")},
        {LogPattern("(^| )((test|check)_[A-Za-z_0-9]+) failed"), 2},
        {LogPattern("^ *([Tt]est|[Cc]heck|[Aa]ssertion) failed: +(.*)"), 2},
@@ -41,7 +41,7 @@ const std::array<MarkForm, 6>& mark_forms() {
 
 // Returns the lines that may have a mark, and each field of a report in JSON as a line.
 std::vector<std::string> candidate_lines(const std::vector<std::string>& lines) {
-  static const LogPattern mark("FAIL|NG|not ok|failed|✗|✘|✖|✕|❌"),
+  static const LogPattern mark("FAIL|NG|not ok|::error|failed|✗|✘|✖|✕|❌"),
       report("^\\{.*\"(checks|results|tests)\": ?(\\{[^{}]*})");
   std::vector<std::string> candidates;
   for (const std::string& line : lines) {
@@ -69,6 +69,14 @@ std::vector<CheckMark> failed_marks(std::string_view output) {
     if (heading == "Failed example:" && code.starts_with("    "))
       add(code.substr(4), code);  // doctest
   }
+  static const LogPattern item("^ *(-|\\*|•) +(.*)");
+  bool is_in_list = false;  // Of failures, below a summary.
+  for (const std::string& line : lines) {
+    const std::vector<std::string> parts =
+        is_in_list ? item.groups(line) : std::vector<std::string>();
+    if (!parts.empty()) add(check_name(parts[2]), line);
+    is_in_list = !parts.empty() || (line.ends_with(':') && is_summary(line));
+  }
   const std::vector<std::string> candidates = candidate_lines(lines);
   for (const MarkForm& form : mark_forms()) {
     if (!marks.empty()) break;
@@ -80,6 +88,18 @@ std::vector<CheckMark> failed_marks(std::string_view output) {
     }
   }
   return marks;
+}
+
+std::optional<std::string> unrepeated_failure(std::string_view output) {
+  static const LogPattern emphatic("(✗|✘|✖|✕|❌).*FAIL"), expected("\\((as )?expected|optional");
+  if (!output.contains("FAIL")) return std::nullopt;
+  for (const CheckMark& mark : failed_marks(output)) {
+    const std::string_view rest = output.substr(output.rfind(mark.line) + mark.line.size());
+    if (emphatic.match(mark.line) && !is_failed_check(mark.line) && !expected.match(mark.line) &&
+        !rest.contains(mark.name.substr(0, mark.name.find(" FAIL"))))
+      return mark.name;
+  }
+  return std::nullopt;
 }
 
 bool is_summary(const std::string& line) {

@@ -3,6 +3,7 @@
 // lines. They have too many forms to decide whether a command has failed, so they only locate its
 // failure.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,10 @@ struct CheckMark {
 /// `"total": false`. Summaries and errors of the network do not count, and nor do the lines of a
 /// less certain form than the others.
 std::vector<CheckMark> failed_marks(std::string_view output);
+
+/// Returns the name of a check that `output` marks with both a symbol and the word "FAIL", and does
+/// not mention again. Its script has thus not retried it.
+std::optional<std::string> unrepeated_failure(std::string_view output);
 
 /// Returns true for a line such as "ERROR: API tests failed", which may follow any failed check.
 bool is_summary(const std::string& line);

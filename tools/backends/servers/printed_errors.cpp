@@ -141,6 +141,7 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 
 bool ends_with_failed_assertion(std::string_view output) {
   constexpr std::size_t kTailBytes = 8 << 10;
+  if (last_line(output).starts_with("Assertion failed")) return true;  // From console.assert().
   if (!output.contains("AssertionError")) return false;
   const Lines lines =
       split_at(without_colors(
@@ -163,11 +164,12 @@ bool ends_with_failed_assertion(std::string_view output) {
 bool has_failed_thread(std::string_view output) {
   static const LogPattern exception("^ *[A-Za-z_.]+(Error|Exception)(:|$)"),
       chain("^ *(During handling of|The above exception was)");
-  if (!output.contains("Exception in thread ")) return false;
+  static const LogPattern heading("Exception in thread .*:$|^Process [A-Za-z]+-[0-9:]+:$");
+  if (!output.contains("AssertionError")) return false;
   const Lines lines = split_at(output, '\n');
   bool is_in_report = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    is_in_report |= lines[i].contains("Exception in thread ") && lines[i].ends_with(':');
+    is_in_report |= heading.match(lines[i]).has_value();
     if (!is_in_report || !exception.match(lines[i])) continue;
     is_in_report = i + 2 < lines.size() && chain.match(lines[i + 2]);
     if (!is_in_report && lines[i].contains("AssertionError")) return true;

@@ -70,7 +70,8 @@ void ScriptChecks::read_lines(std::string_view bytes, int writer) {
   for (const std::string& line : visible_lines(bytes)) {
     (is_failed_check(line) ? steps_ : passed_lines_).insert(line_step(line));
     if (is_failed_check(line)) add_failed_check(line, writer);
-    if (skip.match(line) && !total.match(line)) skip_lines_.push_back(line);
+    if (skip.match(line) && !total.match(line))
+      skip_lines_.emplace_back(line, writer != 0 ? step_name(programs_.find(writer)->program) : "");
   }
 }
 
@@ -145,8 +146,8 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 std::vector<std::string> ScriptChecks::skips_if(const NamePredicate& fits) const {
   static const LogPattern reason("([(,]| - ).*"), value("[A-Za-z_]*[0-9][A-Za-z0-9_]*");
   std::vector<std::string> skips;
-  for (const std::string& line : skip_lines_) {
-    if (!fits(name_words(reason.replace_all(line, "")))) continue;
+  for (const auto& [line, program] : skip_lines_) {
+    if (!fits(name_words(reason.replace_all(line, "")), program)) continue;
     std::string skip = "skip";
     for (const std::string& word : name_words(value.replace_all(line, ""))) skip += ' ' + word;
     skips.push_back(std::move(skip));
@@ -156,18 +157,21 @@ std::vector<std::string> ScriptChecks::skips_if(const NamePredicate& fits) const
 
 // Either name may have more words than the other.
 std::vector<std::string> ScriptChecks::skips_of(const std::string& cause, bool has_steps) const {
-  return skips_if([&, check = name_words(cause)](const std::set<std::string>& name) {
-    return !has_steps ||
-           (!check.empty() && !name.empty() &&
-            (std::ranges::includes(check, name) || std::ranges::includes(name, check)));
-  });
+  return skips_if(
+      [&, check = name_words(cause)](const std::set<std::string>& name, const std::string&) {
+        return !has_steps ||
+               (!check.empty() && !name.empty() &&
+                (std::ranges::includes(check, name) || std::ranges::includes(name, check)));
+      });
 }
 
-std::vector<std::string> ScriptChecks::skips_about(const std::string& text) const {
+std::vector<std::string> ScriptChecks::skips_about(const std::string& text,
+                                                   const std::vector<std::string>& steps) const {
   std::set<std::string> words = name_words(text);
   for (const char* general : {"exit", "target", "after", "not", "tests"}) words.erase(general);
-  return skips_if([&](const std::set<std::string>& name) {
-    return std::ranges::find_first_of(name, words) != name.end();
+  return skips_if([&](const std::set<std::string>& name, const std::string& program) {
+    return std::ranges::find_first_of(name, words) != name.end() ||
+           std::ranges::contains(steps, program);
   });
 }
 

@@ -34,11 +34,14 @@ class ScriptChecks {
   /// Returns the announced skips that may concern the check `cause`; see GuardedTest::skips. If the
   /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
   std::vector<std::string> skips_of(const std::string& cause, bool has_steps) const;
-  /// Likewise, for a failure without a `FAIL:` line. Returns those that share a word with `text`.
-  std::vector<std::string> skips_about(const std::string& text) const;
+  /// Likewise, for a failure without a `FAIL:` line. Returns those that share a word with `text`,
+  /// or that one of its `steps` has printed.
+  std::vector<std::string> skips_about(const std::string& text,
+                                       const std::vector<std::string>& steps) const;
 
  private:
-  using NamePredicate = std::function<bool(const std::set<std::string>&)>;
+  using NamePredicate =
+      std::function<bool(const std::set<std::string>& name, const std::string& program)>;
 
   struct Process {
     bool has_output = false;
@@ -58,7 +61,8 @@ class ScriptChecks {
   std::set<std::string> steps_, passed_lines_;
   std::map<std::string, std::vector<std::string>> failed_;
   std::map<std::string, std::string> line_steps_;  // By cause, for the checks without programs.
-  std::vector<std::string> skip_lines_;
+  std::vector<std::pair<std::string, std::string>>
+      skip_lines_;  // With the names of their programs.
 };
 
 }  // namespace ordeal::tools

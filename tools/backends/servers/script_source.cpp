@@ -90,8 +90,11 @@ std::string step_name(const ExecutedProgram& program) {
 }
 
 std::string request_name(const ExecutedProgram& program) {
-  static const LogPattern url("^[^ ]+:[0-9]+(/[^ ?]*)?/([A-Za-z][-A-Za-z_.]*)/?(\\?|$)");
+  static const LogPattern url("^[^ ]+:[0-9]+(/[^ ?]*)?/([A-Za-z][-A-Za-z_.]*)/?(\\?|$)"),
+      field("^[^/\"]*(^|[ (])(\\.[A-Za-z_][A-Za-z0-9_.]*)");
   for (const std::string& argument : program.arguments) {
+    if (const auto parts = field.groups(program.name == "jq" ? argument : ""); !parts.empty())
+      return "jq " + parts[2];
     if (const auto parts = url.groups(argument); !parts.empty())
       return step_name(program) + ' ' + parts[2];
   }

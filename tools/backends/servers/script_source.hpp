@@ -17,7 +17,8 @@ namespace ordeal::tools {
 /// Returns the first constant words of a command line, without its interpreter, options and
 /// folders, e.g. "redis-cli get balance" or "money.sh".
 std::string step_name(const sim::process::ExecutedProgram& program);
-/// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port.
+/// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port,
+/// or with the field that `jq` reads.
 std::string request_name(const sim::process::ExecutedProgram& program);
 
 struct RecordCount {

@@ -178,6 +178,11 @@ class ServerBackend final : public NodeBackend {
     result.cluster.guarded_test = DeploymentState::of(cluster)->guarded_test();
     result.cluster.control_facts =
         std::make_shared<ControlFacts>(DeploymentState::of(cluster)->control_facts());
+    for (const auto& [id, node] : DeploymentState::of(cluster)->supervision().nodes) {
+      const bool was_never_ready = !node.last_ready && node.unready_since;
+      result.cluster.startup =
+          std::max(result.cluster.startup, was_never_ready ? result.simulated : node.first_startup);
+    }
     result.have_servers_recovered = std::ranges::none_of(
         DeploymentState::of(cluster)->supervision().nodes, [&](const auto& entry) {
           const SupervisedNode& node = entry.second;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <ranges>
 
 #include "tools/backends/servers/printed_errors.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
@@ -138,6 +139,10 @@ ExitSites StepFailures::exit_sites() const {
 
 std::set<std::string> StepFailures::sites_of_check(const std::string& cause) const {
   return check_sites_.contains(cause) ? check_sites_.at(cause) : std::set<std::string>();
+}
+
+bool StepFailures::has_failed_at(const std::string& site) const {
+  return !site.empty() && std::ranges::contains(failed_sites_ | std::views::values, site);
 }
 
 bool StepFailures::is_passed_on(ExitStatus status) const {
@@ -368,12 +373,16 @@ void StepFailures::note_sites(const sim::process::ChildExit& child, const Proces
   };
   if (child.status.is_success()) {
     parent.inherited.erase(called.arguments);
+    failed_sites_.erase(called.arguments);
     // Such a step may only show the details of a failure.
     if (!step.visible_output.empty() && !parent.has_stopped)
       std::erase_if(parent.recent_steps, is_own);
     return;
   }
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
+  const bool is_filter =
+      compares(called) && !parent.recorded.contains(cause) && !parent.recent_steps.empty();
+  failed_sites_[called.arguments] = is_filter ? parent.recent_steps.back().site : name;
   if (is_make(caller.program.name) || parent.recorded.contains(cause) ||
       child.status.code == kSkipped)
     return;

@@ -57,6 +57,8 @@ class StepFailures {
   /// Returns the steps that are named like tests, and have failed in their last run although their
   /// script does not test their status.
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
+  /// Returns true if the last run of a step with this site has failed; see ExitSites.
+  bool has_failed_at(const std::string& site) const;
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
   /// Returns the line of a recipe that has failed last.
@@ -120,6 +122,8 @@ class StepFailures {
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
   std::set<std::string> all_, failed_tests_;
   FailedSteps lost_;
+  std::map<std::vector<std::string>, std::string>
+      failed_sites_;                                          // By the arguments of their steps.
   std::map<std::string, std::set<std::string>> check_sites_;  // By cause.
   RecipeLine last_line_;
   std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.

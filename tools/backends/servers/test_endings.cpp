@@ -98,7 +98,7 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
       "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)|"  // pytest
       "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|"                  // Jest
       "^[.FES]*Interrupted\\. Exiting");  // Minitest
-  static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: "),
+  static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: .* \\([0-9]"),
       go_outcome("^FAIL$|^goos: |^fuzz: elapsed: |\"Output\":\"FAIL\\\\n"),
       go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
   std::set<std::string> seen;  // A script may repeat the failures.

@@ -198,7 +198,7 @@ void TestRunner::check_guarded_script(const Execution& execution, const TestOutp
     const std::string& site = control_.failures().guarded_site;
     if (is_check_cause(cause)) return checks.skips_of(cause, !steps.empty());
     if (!output.cases.empty()) return std::vector<std::string>();
-    return checks.skips_about(cause + ' ' + (count_locations(site) == 0 ? site : ""));
+    return checks.skips_about(cause + ' ' + (count_locations(site) == 0 ? site : ""), steps);
   };
   std::multiset allowed(std::from_range, kept.skips);
   for (const std::string& skip : skips(kept.steps)) {
@@ -242,16 +242,23 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   const bool is_excused =
       follows_server_failure(execution) || control_.failures().is_known(name, {});
   if (!is_excused && has_failed_thread(execution.output)) {
-    suspicions_.emplace(name +
-                            " succeeded despite a failed assertion in a thread; it must pass the "
-                            "exceptions of its threads on",
-                        kUnconfirmedFailureCode);
+    suspicions_.emplace(
+        name +
+            " succeeded despite a failed assertion in a thread or a process; it must pass "
+            "their exceptions on",
+        kUnconfirmedFailureCode);
   }
   const bool has_runner = !output.cases.empty() || !execution.progress.test_events().empty();
   if (!is_excused && !has_runner && ends_with_failed_assertion(execution.output)) {
     suspicions_.emplace(name +
                             " succeeded, but its output ends with a failed assertion; it must "
                             "exit with an error after that",
+                        kUnconfirmedFailureCode);
+  }
+  if (const auto check = unrepeated_failure(execution.output);
+      check && !is_excused && !has_runner && !is_known(execution, {"", "exit 1", *check})) {
+    suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + *check +
+                            "); it must fail with that check",
                         kUnconfirmedFailureCode);
   }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {
@@ -282,6 +289,14 @@ void TestRunner::note_ignored_guarded_step(const Execution& execution, bool has_
   // Such a key does not show which step has failed.
   for (const std::string& step : execution.failed_steps.failed_tests())
     suspicions_.emplace(name + " succeeded although " + step + " failed", kUnrunTestCode);
+  if (const std::string& site = control_.failures().guarded_site;
+      execution.failed_steps.has_failed_at(site))
+    suspicions_.emplace(name + " succeeded although the guarded check still fails (" + site + ')',
+                        kUnrunTestCode);
+  static const LogPattern unawaited("coroutine '([A-Za-z0-9_]+)' was never awaited");
+  if (const auto function = unawaited.match(execution.output);
+      function && has_word(cause, *function))
+    suspicions_.emplace(name + " succeeded, but has not awaited " + *function, kUnrunTestCode);
   const auto is_guarded_message = [&](const std::string& line) {
     return cause.ends_with(')') && cause.ends_with('(' + exit_message_pattern(line) + ')');
   };

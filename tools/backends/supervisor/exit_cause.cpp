@@ -332,8 +332,8 @@ bool ends_with_error(std::string_view output) {
   return error.match(last_line(output)).has_value();
 }
 
-// Returns the source location that an error message gives, or else the name that a program has not
-// found. A general handler prints the same words for all such errors.
+// Returns the source location that an error message gives, or else the request of HTTP or the name
+// that has failed. A general handler prints the same words for all such errors.
 std::string site_in_message(const std::string& line, bool is_message) {
   static const LogPattern location("^([^ :]*/)?([^ :/]+\\.[a-z]+:[0-9]+): "),
       name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
@@ -341,6 +341,10 @@ std::string site_in_message(const std::string& line, bool is_message) {
     return parts[2] + ':' + parts[3];
   if (!is_message) return "";
   if (const auto parts = location.groups(line); !parts.empty()) return parts[2];
+  static const LogPattern request("(^| )((GET|PUT|POST|PATCH|DELETE) /[-A-Za-z0-9_/]*)"),
+      id("/[^/]*[0-9][^/]*");
+  if (const auto parts = request.groups(line); !parts.empty())
+    return id.replace_all(parts[2], "/N");
   const std::vector<std::string> parts = name.groups(line);
   return parts.empty() ? "" : parts[3];
 }

@@ -205,8 +205,9 @@ struct ClusterResult {
   std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
   std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
-  std::set<std::string> log_patterns;       ///< of the servers' lines; see log_pattern_of()
-  std::uint64_t system_calls = 0;           ///< of traced programs
+  std::set<std::string> log_patterns;  ///< of the servers' lines; see log_pattern_of()
+  std::uint64_t system_calls = 0;      ///< of traced programs
+  sim::Duration startup{};  ///< The longest time that a server took to become ready at first.
   std::optional<GuardedTest> guarded_test;  ///< Set if the test of a regression has failed.
   std::shared_ptr<const ControlFacts> control_facts;  ///< For NodeBackend::settle_evidence().
 };

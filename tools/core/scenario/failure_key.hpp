@@ -33,6 +33,7 @@ struct FailureKey {
 std::string site_with_caller(const std::string& location, const std::string& caller);
 /// Returns the `location` of site_with_caller(), or any other site unchanged.
 std::string without_caller(const std::string& site);
+inline bool has_caller(const std::string& site) { return without_caller(site) != site; }
 
 /// The FailurePattern::name that matches every run that could not continue.
 inline constexpr std::string_view kBrokenRun = "broken";
