@@ -117,41 +117,6 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
   return record;
 }
 
-// An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
-// with its faults and its end postponed by that time, or nullopt if the service began early or
-// not within a minute. It begins with the first successful update, because a server may serve reads
-// earlier. If none succeeded, the start-up has taken the whole run. Without a workload, the service
-// begins when the servers are ready.
-std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
-  if (!scenario.traits().runs_processes) return std::nullopt;
-  const auto& operations = result.history.operations();
-  const auto is_update = [](const checkers::Operation& each) {
-    return each.function != checkers::Function::read;
-  };
-  const bool has_updates = std::ranges::any_of(operations, is_update);
-  const auto served = std::ranges::find_if(operations, [&](const checkers::Operation& each) {
-    return each.is_ok() && is_update(each) == has_updates;
-  });
-  const bool has_workload = scenario.clients.count != 0;
-  if (has_workload ? scenario.workload.is_script_only() : !scenario.steps.empty())
-    return std::nullopt;
-  const sim::Duration first_service =
-      served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated;
-  const sim::Duration delay =
-      (has_workload ? first_service : result.cluster.startup) - result.setup_time;
-  if (delay >= kRecoveryTimeMax) return std::nullopt;
-  if (3 * delay < scenario.run_time) return std::nullopt;
-  Scenario later = scenario.random_faults.empty() && !scenario.each_fault
-                       ? scenario
-                       : with_effective_faults(scenario, result);
-  later.run_time += delay;
-  for (sim::PlannedFault& fault : later.faults) {
-    if (fault.at) *fault.at += delay;
-  }
-
-  return later;
-}
-
 // Returns true if nothing was checked, operations have failed, and the faults were never healed.
 bool may_be_blocked(const Scenario& scenario, const RunResult& result) {
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };

@@ -326,4 +326,33 @@ RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string
   };
 }
 
+std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
+  if (!scenario.traits().runs_processes) return std::nullopt;
+  const auto& operations = result.history.operations();
+  const auto is_update = [](const checkers::Operation& each) {
+    return each.function != checkers::Function::read;
+  };
+  const bool has_updates = std::ranges::any_of(operations, is_update);
+  const auto served = std::ranges::find_if(operations, [&](const checkers::Operation& each) {
+    return each.is_ok() && is_update(each) == has_updates;
+  });
+  const bool has_workload = scenario.clients.count != 0;
+  if (has_workload ? scenario.workload.is_script_only() : !scenario.steps.empty())
+    return std::nullopt;
+  const sim::Duration first_service =
+      served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated;
+  const sim::Duration delay =
+      (has_workload ? first_service : result.cluster.startup) - result.setup_time;
+  if (delay >= kRecoveryTimeMax) return std::nullopt;
+  if (3 * delay < scenario.run_time) return std::nullopt;
+  Scenario later = scenario.random_faults.empty() && !scenario.each_fault
+                       ? scenario
+                       : with_effective_faults(scenario, result);
+  later.run_time += delay;
+  for (sim::PlannedFault& fault : later.faults) {
+    if (fault.at) *fault.at += delay;
+  }
+  return later;
+}
+
 }  // namespace ordeal::tools

@@ -67,4 +67,11 @@ RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string
 /// length. REQUIRES: `guards->original` is set and runs external programs.
 RunFamily in_fuzzed_source(const Scenario& regression, const std::vector<std::string>& fixed);
 
+/// An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
+/// with its faults and its end postponed by that time, or nullopt if the service began early or
+/// not within a minute. It begins with the first successful update, because a server may serve
+/// reads earlier. If none succeeded, the start-up has taken the whole run. Without a workload, the
+/// service begins when the servers are ready.
+std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result);
+
 }  // namespace ordeal::tools

@@ -14,6 +14,16 @@
 
 namespace ordeal::tools {
 
+/// Returns true for a shell or a utility, unless it is a file of the project.
+bool is_standard_utility(const sim::process::ExecutedProgram& program);
+/// Returns true for `diff`, `cmp` and `grep`.
+bool compares(const sim::process::ExecutedProgram& program);
+/// Returns true if `program` is named like a test, or is in a folder such as "tests".
+bool is_test_step(const sim::process::ExecutedProgram& program);
+/// Describes a step that has ended with `status` after this `output`.
+FailedStep step_named(const std::string& cause, sim::process::ExitStatus status,
+                      const std::string& output);
+
 /// A failed step whose script has recorded that for its exit code, or that is named like a test.
 struct RecordedStep {
   FailedStep failure;

@@ -36,7 +36,7 @@ struct FramePatterns {
       "^(v8::|uv_|node::(Environment::|(Abort|Assert|Exit|SpinEventLoop|Start)(\\(|$)))"};
   // Group 1 is the name of a shared library that has no debugging information.
   LogPattern library_site{"^([^/]*)\\.so[.0-9]*\\+0x"};
-  LogPattern perl{" at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"};
+
   // A static executable contains the C library, whose internal names are mostly reserved ones.
   LogPattern c_library_function{
       "^(__|_IO_|_int_|tcache_|_Unwind_|operator (new|delete))|"
@@ -330,23 +330,6 @@ bool ends_with_error(std::string_view output) {
       "^([Ff]ail(ed)?|FAIL(ED)?|[Ee]rror|[Ff]atal): "
       "|(^|[^A-Z_])(FATAL|CRITICAL|ERROR)[^A-Z_]|level.{1,4}(error|fatal)");
   return error.match(last_line(output)).has_value();
-}
-
-// Returns the source location that an error message gives, or else the request of HTTP or the name
-// that has failed. A general handler prints the same words for all such errors.
-std::string site_in_message(const std::string& line, bool is_message) {
-  static const LogPattern location("^([^ :]*/)?([^ :/]+\\.[a-z]+:[0-9]+): "),
-      name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
-  if (const auto parts = frame_patterns().perl.groups(line); !parts.empty())
-    return parts[2] + ':' + parts[3];
-  if (!is_message) return "";
-  if (const auto parts = location.groups(line); !parts.empty()) return parts[2];
-  static const LogPattern request("(^| )((GET|PUT|POST|PATCH|DELETE) /[-A-Za-z0-9_/]*)"),
-      id("/[^/]*[0-9][^/]*");
-  if (const auto parts = request.groups(line); !parts.empty())
-    return id.replace_all(parts[2], "/N");
-  const std::vector<std::string> parts = name.groups(line);
-  return parts.empty() ? "" : parts[3];
 }
 
 }  // namespace

@@ -140,4 +140,19 @@ std::string message_pattern(const std::string& line, std::size_t words_max) {
   return joined(pattern, " ");
 }
 
+std::string site_in_message(const std::string& line, bool is_message) {
+  static const LogPattern perl(
+      " at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"),
+      location("^([^ :]*/)?([^ :/]+\\.[a-z]+:[0-9]+): "),
+      request("(^| )((GET|PUT|POST|PATCH|DELETE) /[-A-Za-z0-9_/]*)"), id("/[^/]*[0-9][^/]*"),
+      name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
+  if (const auto parts = perl.groups(line); !parts.empty()) return parts[2] + ':' + parts[3];
+  if (!is_message) return "";
+  if (const auto parts = location.groups(line); !parts.empty()) return parts[2];
+  if (const auto parts = request.groups(line); !parts.empty())
+    return id.replace_all(parts[2], "/N");
+  const std::vector<std::string> parts = name.groups(line);
+  return parts.empty() ? "" : parts[3];
+}
+
 }  // namespace ordeal::tools

@@ -27,4 +27,9 @@ using ValueMask = std::function<std::string(const std::string& line)>;
 /// It distinguishes the fatal errors of one function, or of a script without a stack.
 std::string exit_message_pattern(std::string_view output, const ValueMask& mask = {});
 
+/// Returns the source location that an error message gives, or else the request of HTTP or the name
+/// that has failed. A general handler prints the same words for all such errors. Unless `line`
+/// `is_message` for certain, only the location of Perl's `die` counts. The result may be empty.
+std::string site_in_message(const std::string& line, bool is_message);
+
 }  // namespace ordeal::tools
