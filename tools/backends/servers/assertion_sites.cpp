@@ -26,17 +26,17 @@ struct AssertionFormat {
 // test may call one helper for several checks, so the site of a helper includes its caller. The
 // frames of Python end at the heading of their traceback; any others are consecutive.
 std::string first_own_site(const AssertionFormat& format, const std::ranges::range auto& lines) {
-  constexpr std::size_t kGapMax = 2;
+  constexpr std::size_t kGapMax = 3;  // Frames of libraries may lie between the two.
   static const LogPattern library(
       "[/( ](lib/python[0-9.]*|node_modules)/|node:|at "
       "(org\\.(junit|assertj|hamcrest|testng)|junit|java|jdk|sun)\\."),
       helper("^ *(at (async )?|❯ )[A-Za-z_$][A-Za-z0-9_$.]* ?[ (][^ ]*:[0-9]"),
-      frame("^[ \t]*(at|❯) "), heading("^(Traceback |During handling|The above exception)");
+      any_frame("^[ \t]*(at|❯) "), heading("^(Traceback |During handling|The above exception)");
   std::string site;
   std::size_t gap = 0;
   for (const std::string& line : lines) {
     if (!site.empty() &&
-        (format.frames_follow ? !frame.match(line) || gap++ > kGapMax : !!heading.match(line)))
+        (format.frames_follow ? !any_frame.match(line) || ++gap > kGapMax : !!heading.match(line)))
       break;
     const Lines parts = format.frame.groups(line);
     if (parts.empty() || library.match(line)) continue;

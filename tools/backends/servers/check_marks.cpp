@@ -31,7 +31,7 @@ struct MarkForm {
 const std::array<MarkForm, 6>& mark_forms() {
   static const std::array<MarkForm, 6> forms = {
       {{LogPattern("^[^ :]+:[0-9]+:([A-Za-z_0-9]+):FAIL")},  // Unity
-       {LogPattern("^ *(✗|✘|✖|✕|❌|::error[^:]*::|\\[?(NG|FAIL|FAILED|not ok)]? ) *([^ ].*)"), 3},
+       {LogPattern("^ *(✗|✘|✖|✕|❌|\\[?(NG|FAIL|FAILED|not ok)]? ) *([^ ].*)"), 3},
        {LogPattern("^(.*[^ .:])[ .:]* \\[?(FAIL|FAILED|✗|✘|✖|✕|❌)($|[]:!]| +\\()")},
        {LogPattern("(^| )((test|check)_[A-Za-z_0-9]+) failed"), 2},
        {LogPattern("^ *([Tt]est|[Cc]heck|[Aa]ssertion) failed: +(.*)"), 2},
@@ -54,49 +54,65 @@ std::vector<std::string> candidate_lines(const std::vector<std::string>& lines) 
   return candidates;
 }
 
+// Returns the items of the lists below a line such as "Tests failed:".
+std::vector<std::string> lines_below_summaries(const std::vector<std::string>& lines,
+                                               const LogPattern& item) {
+  std::vector<std::string> items;
+  bool is_in_list = false;
+  for (const std::string& line : lines) {
+    const bool is_item = is_in_list && item.match(line);
+    if (is_item) items.push_back(line);
+    is_in_list = is_item || (line.ends_with(':') && is_summary(line));
+  }
+  return items;
+}
+
 }  // namespace
 
+// The sources of marks are, in this order: doctest, mark_forms(), a list, and GitHub's annotations.
 std::vector<CheckMark> failed_marks(std::string_view output) {
   constexpr std::size_t kMarksMax = 64;
-  const std::vector<std::string> lines = split_at(output, '\n');
+  static const MarkForm item{LogPattern("^ *(-|\\*|•) +(.*)"), 2},
+      annotation{LogPattern("^::error( .*)?::(.*)"), 2};
+  const std::vector<std::string> lines = split_at(output, '\n'),
+                                 candidates = candidate_lines(lines);
   std::vector<CheckMark> marks;
   const auto add = [&](const std::string& name, const std::string& line) {
-    if (!name.empty() && marks.size() < kMarksMax &&
+    if (!name.empty() && lower_case(name) != "none" && marks.size() < kMarksMax &&
         !std::ranges::contains(marks, name, &CheckMark::name))
       marks.push_back({name, line});
   };
-  for (const auto& [heading, code] : std::views::pairwise(lines)) {
-    if (heading == "Failed example:" && code.starts_with("    "))
-      add(code.substr(4), code);  // doctest
-  }
-  static const LogPattern item("^ *(-|\\*|•) +(.*)");
-  bool is_in_list = false;  // Of failures, below a summary.
-  for (const std::string& line : lines) {
-    const std::vector<std::string> parts =
-        is_in_list ? item.groups(line) : std::vector<std::string>();
-    if (!parts.empty()) add(check_name(parts[2]), line);
-    is_in_list = !parts.empty() || (line.ends_with(':') && is_summary(line));
-  }
-  const std::vector<std::string> candidates = candidate_lines(lines);
-  for (const MarkForm& form : mark_forms()) {
-    if (!marks.empty()) break;
-    for (const std::string& line : candidates) {
+  const auto try_form = [&](const MarkForm& form, const std::vector<std::string>& texts) {
+    if (!marks.empty()) return;
+    for (const std::string& line : texts) {
       const std::string text = without_colors(line);
       const std::vector<std::string> parts = form.pattern.groups(text);
       if (!parts.empty() && marks.size() < kMarksMax && !is_summary(text) && !is_transient(text))
         add(check_name(parts[form.name_group]), line);
     }
+  };
+  for (const auto& [heading, code] : std::views::pairwise(lines)) {
+    if (heading == "Failed example:" && code.starts_with("    ")) add(code.substr(4), code);
   }
+  for (const MarkForm& form : mark_forms()) try_form(form, candidates);
+  try_form(item, lines_below_summaries(lines, item.pattern));
+  try_form(annotation, candidates);
   return marks;
 }
 
 std::optional<std::string> unrepeated_failure(std::string_view output) {
-  static const LogPattern emphatic("(✗|✘|✖|✕|❌).*FAIL"), expected("\\((as )?expected|optional");
+  static const LogPattern emphatic("(✗|✘|✖|✕|❌).*FAIL"),
+      harmless("expected\\)?$|optional|wait|retry|again|[:=] *0$"), result(" ?FAIL(ED)?");
   if (!output.contains("FAIL")) return std::nullopt;
   for (const CheckMark& mark : failed_marks(output)) {
-    const std::string_view rest = output.substr(output.rfind(mark.line) + mark.line.size());
-    if (emphatic.match(mark.line) && !is_failed_check(mark.line) && !expected.match(mark.line) &&
-        !rest.contains(mark.name.substr(0, mark.name.find(" FAIL"))))
+    if (!emphatic.match(mark.line) || is_failed_check(mark.line) ||
+        harmless.match(lower_case(mark.line)))
+      continue;
+    const auto repeats = [name = result.replace_all(mark.name, "")](const std::string& line) {
+      return (line.contains("✅") || line.contains("✔") || reports_success(line)) &&
+             check_name(line).contains(name);
+    };
+    if (std::ranges::none_of(split_at(output.substr(output.rfind(mark.line)), '\n'), repeats))
       return mark.name;
   }
   return std::nullopt;

@@ -34,10 +34,14 @@ void CommandPrograms::on_program_start(const sim::process::ExecutedProgram& prog
   Process& entry = running_.try_emplace(process, program, program, owner_of(parent)).first->second;
   entry.program = program;
   entry.paths_read.clear();
+  entry.source.reset();
+  if (first_process_ == 0) first_process_ = process;
 }
 
 void CommandPrograms::on_file_read(const std::string& path, int process) {
-  if (running_.contains(process)) running_.at(process).paths_read.insert(path);
+  const auto entry = running_.find(process);
+  if (entry != running_.end() && entry->second.paths_read.insert(path).second)
+    entry->second.source.reset();
 }
 
 const CommandPrograms::Process* CommandPrograms::find(int process) const {
@@ -49,8 +53,9 @@ int CommandPrograms::owner_of(int process) const {
   return process;
 }
 
-ScriptSource CommandPrograms::source_of(const Process& process) const {
-  return {process.program, process.paths_read, read_file_};
+const ScriptSource& CommandPrograms::source_of(const Process& process) const {
+  if (!process.source) process.source.emplace(process.program, process.paths_read, read_file_);
+  return *process.source;
 }
 
 std::vector<std::string> CommandPrograms::own_texts(int process) const {

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -24,8 +25,9 @@ class CommandPrograms {
   struct Process {
     sim::process::ExecutedProgram first_program;  ///< It differs from `program` after an `exec`.
     sim::process::ExecutedProgram program;
-    int parent = 0;                         ///< The owner_of() its parent.
-    std::set<std::string> paths_read = {};  ///< By `program`.
+    int parent = 0;                                   ///< The owner_of() its parent.
+    std::set<std::string> paths_read = {};            ///< By `program`.
+    mutable std::optional<ScriptSource> source = {};  ///< The cache of source_of().
   };
 
   /// `find_process` describes a running process of the node, or returns a default value.
@@ -43,7 +45,10 @@ class CommandPrograms {
   /// Returns `process` if it has begun a program, or else the nearest ancestor that has: a subshell
   /// belongs to its script. Returns 0 if there is none.
   int owner_of(int process) const;
-  ScriptSource source_of(const Process& process) const;
+  /// Returns the id of the command's own process, or 0 if it has not begun.
+  int first_process() const { return first_process_; }
+  /// The result is valid until the next callback.
+  const ScriptSource& source_of(const Process& process) const;
   /// Returns the script_texts() of `process`, or else its executable unless that is installed.
   /// REQUIRES: find() accepts `process`.
   std::vector<std::string> own_texts(int process) const;
@@ -52,6 +57,7 @@ class CommandPrograms {
   std::function<sim::process::RunningProcess(int)> find_process_;
   FileReader read_file_;
   std::map<int, Process> running_;
+  int first_process_ = 0;
 };
 
 }  // namespace ordeal::tools

@@ -141,7 +141,8 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 
 bool ends_with_failed_assertion(std::string_view output) {
   constexpr std::size_t kTailBytes = 8 << 10;
-  if (last_line(output).starts_with("Assertion failed")) return true;  // From console.assert().
+  static const LogPattern console_assert("^Assertion failed($|: )");
+  if (console_assert.match(last_line(output))) return true;
   if (!output.contains("AssertionError")) return false;
   const Lines lines =
       split_at(without_colors(
@@ -161,15 +162,16 @@ bool ends_with_failed_assertion(std::string_view output) {
   return begin == lines.begin() || !tolerated.match(*std::prev(begin));
 }
 
-bool has_failed_thread(std::string_view output) {
+bool has_failed_thread(std::string_view output, bool with_processes) {
   static const LogPattern exception("^ *[A-Za-z_.]+(Error|Exception)(:|$)"),
       chain("^ *(During handling of|The above exception was)");
-  static const LogPattern heading("Exception in thread .*:$|^Process [A-Za-z]+-[0-9:]+:$");
+  static const LogPattern thread("Exception in thread .*:$"),
+      process("^Process [A-Za-z]+-[0-9:]+:$");
   if (!output.contains("AssertionError")) return false;
   const Lines lines = split_at(output, '\n');
   bool is_in_report = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    is_in_report |= heading.match(lines[i]).has_value();
+    is_in_report |= thread.match(lines[i]) || (with_processes && process.match(lines[i]));
     if (!is_in_report || !exception.match(lines[i])) continue;
     is_in_report = i + 2 < lines.size() && chain.match(lines[i + 2]);
     if (!is_in_report && lines[i].contains("AssertionError")) return true;

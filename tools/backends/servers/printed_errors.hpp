@@ -22,7 +22,8 @@ std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::stri
 
 /// Returns true if a thread of Python has ended with a failed assertion, which does not fail its
 /// process.
-bool has_failed_thread(std::string_view output);
+/// If `with_processes` is set, the same holds for a process of `multiprocessing`.
+bool has_failed_thread(std::string_view output, bool with_processes);
 
 /// Returns true if `output` ends with the traceback of a failed assertion in Python, Node.js or
 /// Java.

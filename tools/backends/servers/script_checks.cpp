@@ -70,8 +70,12 @@ void ScriptChecks::read_lines(std::string_view bytes, int writer) {
   for (const std::string& line : visible_lines(bytes)) {
     (is_failed_check(line) ? steps_ : passed_lines_).insert(line_step(line));
     if (is_failed_check(line)) add_failed_check(line, writer);
-    if (skip.match(line) && !total.match(line))
-      skip_lines_.emplace_back(line, writer != 0 ? step_name(programs_.find(writer)->program) : "");
+    if (!skip.match(line) || total.match(line)) continue;
+    // Any program other than a shell may have performed checks itself.
+    const CommandPrograms::Process* own = programs_.find(writer);
+    const bool is_idle = own != nullptr && !running_[writer].has_checked &&
+                         (is_shell_utility(own->program.name) || !running_[writer].has_output);
+    skips_.push_back({line, is_idle ? step_name(own->program) : ""});
   }
 }
 
@@ -117,7 +121,7 @@ std::string ScriptChecks::checking_step(int id, const std::string& line) {
   for (const std::string& step : script.failed_steps) {
     if (has_word(line, step.substr(0, step.find_first_of(". ")))) return step;
   }
-  const ScriptSource source = programs_.source_of(*programs_.find(id));
+  const ScriptSource& source = programs_.source_of(*programs_.find(id));
   std::vector<sim::process::ExecutedProgram> steps(script.recent_steps.rbegin(),
                                                    script.recent_steps.rend());
   std::erase_if(steps, [&](const auto& step) { return source.runs_only_after_failure(step); });
@@ -133,6 +137,7 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
   const CommandPrograms::Process& step = *programs_.find(child.id);
   Process& script = running_.at(step.parent);
   const bool is_failed_program = !child.status.is_success() && !is_utility(step.program);
+  script.has_checked |= may_perform_check(step.program.name);
   if (!may_perform_check(step.program.name) || (entry.mapped().has_output && !is_failed_program))
     return;
   if (is_failed_program) script.failed_steps.insert(step_name(step.program));
@@ -146,7 +151,7 @@ void ScriptChecks::on_child_exit(const sim::process::ChildExit& child) {
 std::vector<std::string> ScriptChecks::skips_if(const NamePredicate& fits) const {
   static const LogPattern reason("([(,]| - ).*"), value("[A-Za-z_]*[0-9][A-Za-z0-9_]*");
   std::vector<std::string> skips;
-  for (const auto& [line, program] : skip_lines_) {
+  for (const auto& [line, program] : skips_) {
     if (!fits(name_words(reason.replace_all(line, "")), program)) continue;
     std::string skip = "skip";
     for (const std::string& word : name_words(value.replace_all(line, ""))) skip += ' ' + word;

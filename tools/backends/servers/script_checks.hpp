@@ -35,7 +35,7 @@ class ScriptChecks {
   /// check `has_steps` that show whether it has run, these are only the skips whose name fits it.
   std::vector<std::string> skips_of(const std::string& cause, bool has_steps) const;
   /// Likewise, for a failure without a `FAIL:` line. Returns those that share a word with `text`,
-  /// or that one of its `steps` has printed.
+  /// or that one of its `steps` has printed before any check.
   std::vector<std::string> skips_about(const std::string& text,
                                        const std::vector<std::string>& steps) const;
 
@@ -43,7 +43,13 @@ class ScriptChecks {
   using NamePredicate =
       std::function<bool(const std::set<std::string>& name, const std::string& program)>;
 
+  struct Skip {
+    std::string line;
+    std::string idle_step;  // The step_name() of its writer, if that has checked nothing before.
+  };
+
   struct Process {
+    bool has_checked = false;  // A child may have performed a check.
     bool has_output = false;
     std::set<std::string> failed_steps = {};
     // The latest children that may have performed a check, since the process last printed anything.
@@ -61,8 +67,7 @@ class ScriptChecks {
   std::set<std::string> steps_, passed_lines_;
   std::map<std::string, std::vector<std::string>> failed_;
   std::map<std::string, std::string> line_steps_;  // By cause, for the checks without programs.
-  std::vector<std::pair<std::string, std::string>>
-      skip_lines_;  // With the names of their programs.
+  std::vector<Skip> skips_;
 };
 
 }  // namespace ordeal::tools

@@ -179,9 +179,9 @@ class ServerBackend final : public NodeBackend {
     result.cluster.control_facts =
         std::make_shared<ControlFacts>(DeploymentState::of(cluster)->control_facts());
     for (const auto& [id, node] : DeploymentState::of(cluster)->supervision().nodes) {
-      const bool was_never_ready = !node.last_ready && node.unready_since;
+      const sim::Time end{node.unready_since ? result.simulated : sim::Duration{}};
       result.cluster.startup =
-          std::max(result.cluster.startup, was_never_ready ? result.simulated : node.first_startup);
+          std::max(result.cluster.startup, node.earliest_ready.value_or(end).time_since_epoch());
     }
     result.have_servers_recovered = std::ranges::none_of(
         DeploymentState::of(cluster)->supervision().nodes, [&](const auto& entry) {

@@ -71,10 +71,9 @@ FailedSteps StepFailures::fatal(const Process& process, int id, ExitStatus statu
   }
   steps.insert_range(process.unnoticed_crashes);
   if (process.has_failed_check) return steps;
-  std::optional<ScriptSource> source;
   const auto is_recorded = [&](const std::string& line) {
-    if (!source && programs_.find(id) != nullptr) source = programs_.source_of(*programs_.find(id));
-    return source && source->has_unmarked_failure(line);
+    const CommandPrograms::Process* own = programs_.find(id);
+    return own != nullptr && programs_.source_of(*own).has_unmarked_failure(line);
   };
   for (const ExitCause& error : printed_errors(status, process.visible_output, is_recorded))
     steps.emplace(error.cause + ' ' + error.site, FailedStep{status, error});
@@ -106,7 +105,7 @@ void StepFailures::on_program_start(const sim::process::ExecutedProgram& program
   constexpr std::size_t kRecentStepsMax = 8;
   if (parent.recent_steps.size() == kRecentStepsMax)
     parent.recent_steps.erase(parent.recent_steps.begin());
-  parent.recent_steps.push_back({program, "after " + request_name(program)});
+  parent.recent_steps.push_back({program, site_after(program)});
 }
 
 void StepFailures::on_output(std::string_view bytes, int process, bool is_visible) {
@@ -154,6 +153,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
       steps.emplace(*cause, step_named(*cause, child.status, step.output));
   } else if (child.status.signal == 0) {
     note_exit(child, step, script);
+    note_outcome(child, script);
     note_sites(child, step, script);
   }
   if (child.program.ignores_interrupt) return steps;
@@ -162,7 +162,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
       !steps.empty() ||
       (parent.ends_with_failure && is_standard_utility(child.program) && child.status.is_success());
   if (steps.empty()) return steps;
-  const ScriptSource source = programs_.source_of(*programs_.find(script));
+  const ScriptSource& source = programs_.source_of(*programs_.find(script));
   // A script that records the failure without a message prints its next line for another check.
   if (!source.fails_silently_with(program->first_program)) parent.latest = steps;
   parent.failures.insert_range(steps);
@@ -206,7 +206,7 @@ std::optional<std::string> StepFailures::note_crash(const sim::process::ChildExi
                                                     const Process& step, int script) {
   const sim::process::ExecutedProgram& called = programs_.find(child.id)->first_program;
   const CommandPrograms::Process& caller = *programs_.find(script);
-  const ScriptSource source = programs_.source_of(caller);
+  const ScriptSource& source = programs_.source_of(caller);
   if (source.expects_failure_of(called)) return std::nullopt;
   const std::string cause = sim::process::signal_name(child.status.signal) + " of " +
                             first_word(step_name(child.program));
@@ -242,7 +242,7 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   const std::string name = request_name(called);
   failed_tests_.erase(name);
   if (child.status.is_success()) return;
-  const ScriptSource source = programs_.source_of(caller);
+  const ScriptSource& source = programs_.source_of(caller);
   const bool is_test =
       !compares(called) && is_test_step(called) && !source.expects_failure_of(called);
   if (is_test && (source.overlooks_failure_of(called) || source.discards_status_of(called)))

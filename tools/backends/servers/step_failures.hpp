@@ -67,7 +67,7 @@ class StepFailures {
   /// Returns the steps that are named like tests, and have failed in their last run although their
   /// script does not test their status.
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
-  /// Returns true if the last run of a step with this site has failed; see ExitSites.
+  /// Returns true if steps have failed at this site, and none has passed there; see ExitSites.
   bool has_failed_at(const std::string& site) const;
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
@@ -123,6 +123,10 @@ class StepFailures {
                                         int script);
   void note_failure(const sim::process::ChildExit& child, const Process& step, int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
+  static std::string site_after(const sim::process::ExecutedProgram& step) {
+    return "after " + request_name(step);
+  }
+  void note_outcome(const sim::process::ChildExit& child, int script);
   void note_sites(const sim::process::ChildExit& child, const Process& step, int script);
   void note_check(const std::string& line, int id);
   const RecentStep* last_step(const Process& process, int id) const;
@@ -132,8 +136,7 @@ class StepFailures {
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
   std::set<std::string> all_, failed_tests_;
   FailedSteps lost_;
-  std::map<std::vector<std::string>, std::string>
-      failed_sites_;                                          // By the arguments of their steps.
+  std::map<std::string, bool> site_outcomes_;                 // True if a step has passed there.
   std::map<std::string, std::set<std::string>> check_sites_;  // By cause.
   RecipeLine last_line_;
   std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.

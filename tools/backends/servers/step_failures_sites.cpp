@@ -1,7 +1,6 @@
 // Implements the part of StepFailures that locates an exit or a `FAIL:` line within its script.
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include "tools/backends/servers/step_failures.hpp"
@@ -21,7 +20,7 @@ void ExitSites::add(const ExitSites& other) {
 // Returns the last step that may have performed a check, or null.
 const StepFailures::RecentStep* StepFailures::last_step(const Process& process, int id) const {
   if (process.recent_steps.empty()) return nullptr;
-  const ScriptSource source = programs_.source_of(*programs_.find(id));
+  const ScriptSource& source = programs_.source_of(*programs_.find(id));
   const auto step = std::ranges::find_last_if(process.recent_steps, [&](const RecentStep& each) {
     return !source.only_cleans_up(each.program);
   });
@@ -51,11 +50,8 @@ ExitSites StepFailures::sites_of(const Process& process, int id) const {
 }
 
 ExitSites StepFailures::exit_sites() const {
-  for (const auto& [id, process] : running_) {
-    if (programs_.find(id) != nullptr && programs_.find(id)->parent == 0)
-      return sites_of(process, id);
-  }
-  return {};
+  const int id = programs_.first_process();
+  return running_.contains(id) ? sites_of(running_.at(id), id) : ExitSites();
 }
 
 std::set<std::string> StepFailures::sites_of_check(const std::string& cause) const {
@@ -63,7 +59,7 @@ std::set<std::string> StepFailures::sites_of_check(const std::string& cause) con
 }
 
 bool StepFailures::has_failed_at(const std::string& site) const {
-  return !site.empty() && std::ranges::contains(failed_sites_ | std::views::values, site);
+  return site_outcomes_.contains(site) && !site_outcomes_.at(site);
 }
 
 // A `FAIL:` line stands for the step before it, and for those that it names.
@@ -95,8 +91,21 @@ void StepFailures::note_check(const std::string& line, int id) {
   check_sites_[cause].insert(joined(names, ", "));
 }
 
-// Passes the sites of a failed child on, unless its script has recorded it or tolerates its
-// failure. Automake's exit code 77 stands for a skipped test.
+// A comparison has the site of the step before it too.
+void StepFailures::note_outcome(const sim::process::ChildExit& child, int script) {
+  const sim::process::ExecutedProgram& called = programs_.find(child.id)->first_program;
+  const std::vector<RecentStep>& steps = running_[script].recent_steps;
+  const bool has_passed = child.status.is_success();
+  if (!has_passed && programs_.source_of(*programs_.find(script)).expects_failure_of(called))
+    return;
+  site_outcomes_[request_name(called)] |= has_passed;
+  if (compares(called) && !steps.empty())
+    site_outcomes_[site_after(steps.back().program)] |= has_passed;
+}
+
+// Updates the recent steps of `script`, and notes a test whose status it loses. Passes the sites of
+// a failed child on, unless its script has recorded it or tolerates its failure. Automake's exit
+// code 77 stands for a skipped test.
 void StepFailures::note_sites(const sim::process::ChildExit& child, const Process& step,
                               int script) {
   constexpr int kSkipped = 77;
@@ -110,20 +119,16 @@ void StepFailures::note_sites(const sim::process::ChildExit& child, const Proces
   };
   if (child.status.is_success()) {
     parent.inherited.erase(called.arguments);
-    failed_sites_.erase(called.arguments);
     // Such a step may only show the details of a failure.
     if (!step.visible_output.empty() && !parent.has_stopped)
       std::erase_if(parent.recent_steps, is_own);
     return;
   }
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
-  const bool is_filter =
-      compares(called) && !parent.recorded.contains(cause) && !parent.recent_steps.empty();
-  failed_sites_[called.arguments] = is_filter ? parent.recent_steps.back().site : name;
   if (is_make(caller.program.name) || parent.recorded.contains(cause) ||
       child.status.code == kSkipped)
     return;
-  const ScriptSource source = programs_.source_of(caller);
+  const ScriptSource& source = programs_.source_of(caller);
   const bool ends = source.ends_at(called);
   ExitSites sites = sites_of(step, child.id);
   if (const auto own = std::ranges::find_last_if(parent.recent_steps, is_own); !own.empty())

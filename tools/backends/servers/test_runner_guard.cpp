@@ -226,6 +226,11 @@ void TestRunner::check_guarded_steps(const std::function<bool(const std::string&
 // The same holds for any check whose status a script has lost, unless a runner has reported it.
 void TestRunner::note_ignored_step(const Execution& execution, const TestOutput& output) {
   const std::string& name = execution.test->name;
+  const auto note_lost_check = [&](const std::string& check) {
+    suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + check +
+                            "); it must fail with that check, or discard its output",
+                        kUnconfirmedFailureCode);
+  };
   std::set<std::string> lost = execution.retried_steps.lost_checks();
   lost.merge(execution.lost_checks.causes());
   const std::vector<ExitCause> printed =
@@ -235,13 +240,15 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
     if (!is_visible || !output.cases.empty() || is_known(execution, {"", check}) ||
         follows_server_failure(execution, {"", check}))
       continue;
-    suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + check +
-                            "); it must fail with that check, or discard its output",
-                        kUnconfirmedFailureCode);
+    note_lost_check(check);
   }
   const bool is_excused =
       follows_server_failure(execution) || control_.failures().is_known(name, {});
-  if (!is_excused && has_failed_thread(execution.output)) {
+  const CommandPrograms::Process* first =
+      execution.programs.find(execution.programs.first_process());
+  const bool ignores_processes = first != nullptr && execution.output.contains("AssertionError") &&
+                                 !execution.programs.source_of(*first).text().contains("exitcode");
+  if (!is_excused && has_failed_thread(execution.output, ignores_processes)) {
     suspicions_.emplace(
         name +
             " succeeded despite a failed assertion in a thread or a process; it must pass "
@@ -257,9 +264,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   }
   if (const auto check = unrepeated_failure(execution.output);
       check && !is_excused && !has_runner && !is_known(execution, {"", "exit 1", *check})) {
-    suspicions_.emplace(name + " succeeded, but ignores a check that failed (" + *check +
-                            "); it must fail with that check",
-                        kUnconfirmedFailureCode);
+    note_lost_check(*check);
   }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {
     if (is_excused || (has_runner && step.status.signal == 0)) continue;

@@ -34,14 +34,15 @@ struct FailedChild {
 struct SupervisedNode {
   /// The first start that has not been followed by readiness. Unset if there is none.
   std::optional<sim::Time> unready_since;
-  std::optional<sim::Time> restarts_at;  ///< Set from an exit until the next start.
-  std::optional<sim::Time> first_ready;  ///< When this incarnation first became ready.
-  std::optional<sim::Time> last_ready;   ///< When it last became ready, if ever.
-  sim::Duration first_startup{};         ///< The time that it took to become ready the first time.
-  bool is_launched = false;              ///< False until this incarnation has started a process.
-  bool is_shutting_down = false;         ///< This incarnation has been asked to stop.
-  bool has_failed = false;               ///< It has ended without an excuse, and not started again.
-  bool is_failure_known = false;         ///< The scenario lists that end under `known_failures`.
+  std::optional<sim::Time> restarts_at;     ///< Set from an exit until the next start.
+  std::optional<sim::Time> first_ready;     ///< When this incarnation first became ready.
+  std::optional<sim::Time> last_ready;      ///< When it last became ready, if ever.
+  std::optional<sim::Time> earliest_ready;  ///< When it first became ready, in any incarnation.
+  sim::Duration first_startup{};  ///< The time that it took to become ready the first time.
+  bool is_launched = false;       ///< False until this incarnation has started a process.
+  bool is_shutting_down = false;  ///< This incarnation has been asked to stop.
+  bool has_failed = false;        ///< It has ended without an excuse, and not started again.
+  bool is_failure_known = false;  ///< The scenario lists that end under `known_failures`.
   bool is_rechecked = false;  ///< `unready_since` is the time of a second check, not of a start.
   /// Describes the end of the child process that served, while no other has taken its place.
   std::optional<std::string> lost_child;

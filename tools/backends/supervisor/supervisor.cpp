@@ -129,6 +129,7 @@ bool Supervisor::set_ready() {
   report_early_failures(/*is_ready=*/true);
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
+  if (!state_.earliest_ready) state_.earliest_ready = state_.last_ready;
   if (!state_.first_ready) state_.first_ready = state_.last_ready;
   return true;
 }
