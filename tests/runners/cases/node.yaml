@@ -1101,3 +1101,36 @@ empty_file:
   files:
     a.test.js: ""
   expect: broken
+
+hook_fails_after_known_test:
+  source: 'common: afterEach checks an invariant; the runner prints only the first error of a test'
+  command: node --test
+  files: &failing_hook
+    a.test.js: |
+      const { test, afterEach } = require("node:test"), assert = require("node:assert");
+      afterEach(() => assert.equal(1, 2));
+      test("adds", () => assert.equal(3, 4));
+  known:
+  - site: a.test.js:3
+  expect: fail
+
+hook_and_test_are_known:
+  source: ours
+  command: node --test
+  files: *failing_hook
+  known:
+  - site: a.test.js:2
+  - site: a.test.js:3
+  expect: pass
+
+probe_and_skip_without_faults:
+  source: a test file asks for the version of its service before it declares its tests
+  nodes: [{name: web, command: [/usr/bin/python3, -m, http.server, '80'], ready: {port: 80}}]
+  command: node --test
+  files:
+    a.test.mjs: |
+      import { test } from "node:test";
+      const isRecent = (await fetch("http://web/version")).ok;
+      test("unit", () => {});
+      test("service", { skip: !isRecent }, () => fetch("http://web/"));
+  expect: inconclusive

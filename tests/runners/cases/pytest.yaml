@@ -2396,3 +2396,49 @@ retry_on_known_flake_message:
       done
       exit "$rc"
   expect: pass
+
+only_readiness_fixture_uses_service:
+  source: 'common: an autouse fixture waits for the service, and a variable turns the integration tests on'
+  nodes: *web
+  faults: [{at: 0s, pause: web, for: 100ms}]
+  command: /usr/bin/python3 -m pytest
+  files: &gated_integration_test
+    client.py: *client
+    test_a.py: |
+      import client, os, pytest
+      @pytest.fixture(scope="session", autouse=True)
+      def ready(): client.get()
+      def test_unit(): pass
+      @pytest.mark.skipif(not os.environ.get("INTEGRATION"), reason="off")
+      def test_service(): client.get()
+  expect: inconclusive
+
+only_readiness_fixture_uses_service_without_faults:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  files: *gated_integration_test
+  expect: inconclusive
+
+readiness_fixture_beside_integration_test:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  env: {INTEGRATION: '1'}
+  files: *gated_integration_test
+  expect: pass
+
+tests_examine_autouse_fixture_beside_skip:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  files:
+    client.py: *client
+    test_a.py: |
+      import client, pytest
+      @pytest.fixture(scope="session", autouse=True)
+      def page(): return client.get()
+      def test_page(page): assert page is None
+      @pytest.mark.skip(reason="later")
+      def test_other(): pass
+  expect: pass

@@ -151,6 +151,7 @@ class RegressionSearch {
     if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(regression_, wide_))
       search_at_drawn_times();
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
+    if (!near_.failing && !wide_.failing) search_beside_triggers();
     if (!near_.failing && !wide_.failing) search_with_more_work();
     if (!near_.failing && !wide_.failing) search_whole_tests();
     if (!near_.failing && !wide_.failing) search_other_properties();
@@ -176,6 +177,21 @@ class RegressionSearch {
     wide_.unevaluated += std::exchange(wide_.passed, 0);
     wide_.missing = "the event that begins one of its faults no longer occurs";
     take_search(at_drawn_times, wide_);
+  }
+
+  // An event may still occur, but no longer within the window of the bug: a program may buffer its
+  // log, or print a line earlier. As above, a recurrence at another time shows only that much.
+  void search_beside_triggers() {
+    const Scenario* original = guards_.original.get();
+    const auto is_triggered = [this](const sim::PlannedFault& planned) {
+      return planned.trigger && has_fault_like(regression_, planned.fault->kind());
+    };
+    if (original == nullptr || !original->traits().runs_processes || wide_.passed == 0 ||
+        has_performance_limit(*original) || std::ranges::none_of(original->faults, is_triggered))
+      return;
+    if (search_in(at_drawn_times, wide_.seeds / 2).recurrences > 0)
+      doubt_ =
+          "it recurs if the faults do not wait for their events; check whether those have moved";
   }
 
   // Reports the search of `family` in place of that of the original scenario.

@@ -170,14 +170,23 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
 void add_reported_sites(std::span<const RunnerEvent> events, std::vector<ReportedTest>& failed) {
   std::vector<ReportedTest> located;
   for (const ReportedTest& test : failed) {
-    Lines sites;
+    const auto has_site = [&](const RunnerEvent& event) {
+      return event.kind == RunnerEvent::Kind::site && test.site.empty() &&
+             event.concerns(test.name, test.suite);
+    };
+    if (std::ranges::none_of(events, has_site)) located.push_back(test);
     for (const RunnerEvent& event : events) {
-      if (test.site.empty() && event.concerns(test.name, test.suite) &&
-          !std::ranges::contains(sites, event.origin))
-        sites.push_back(event.origin);
+      const bool is_hook =
+          event.kind == RunnerEvent::Kind::hook_stack && event.concerns(test.name, test.suite);
+      if (!is_hook && !has_site(event)) continue;
+      const std::string site =
+          is_hook ? assertion_site(split_at(event.origin, '\n')) : event.origin;
+      const auto is_same = [&](const ReportedTest& each) {
+        return each.name == test.name && each.suite == test.suite && each.subtest == test.subtest &&
+               each.site == site;
+      };
+      if (std::ranges::none_of(located, is_same)) located.emplace_back(test).site = site;
     }
-    for (const std::string& site : sites.empty() ? Lines{test.site} : sites)
-      located.emplace_back(test).site = site;
   }
   failed = std::move(located);
 }

@@ -21,7 +21,8 @@ struct RunnerEvent {
     begin,     ///< A run begins. Jest and Vitest report only their tests.
     dry,       ///< The run only pretends to run its tests.
     buffer,    ///< The run reports the tests of a file at its end.
-    imported,  ///< The tests have been imported. Only Python sends this and the next two.
+    imported,  ///< The tests have been imported. Only Python sends this and the next three.
+    prepared,  ///< A fixture has run before any other, and no test asks for its value.
     disabled,  ///< A decorator or a mark skips the next test, which thus does not run at all.
     /// The source of the next test skips it for a reason that no request can have given.
     independent,
@@ -41,6 +42,9 @@ struct RunnerEvent {
     /// A failure of this test is at the site in `origin`, which is empty for an exception other
     /// than an assertion. Only the runners of Ruby send it; the others print their sites.
     site,
+    /// A hook of this failed test has failed too, with the stack in `origin`. Only node:test sends
+    /// it, because it prints only the first error of a test.
+    hook_stack,
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.

@@ -141,7 +141,8 @@ bool RunnerProgress::on_event(RunnerEvent event, int process) {
   if (runner.folder.empty()) runner.folder = find_process_(process).folder;
   runner.state.add(event);
   has_failed_fast_ |= runner.state.has_failed_fast;
-  if (event.kind == RunnerEvent::Kind::site) site_events_.push_back(event);
+  if (event.kind == RunnerEvent::Kind::site || event.kind == RunnerEvent::Kind::hook_stack)
+    site_events_.push_back(event);
   if (!event.is_about_test()) return true;
   if (!event.file.empty())
     event.file = (std::filesystem::path(runner.folder) / event.file).lexically_normal();

@@ -17,10 +17,11 @@ class SkipProbes {
 
   /// Returns true if each use has been followed by a test that has skipped itself, or has occurred
   /// during the import of tests of which some were then skipped. A skip that does not depend on
-  /// any request counts for neither.
+  /// any request counts for neither. After any skip, a use by a fixture that no test asks for is a
+  /// probe too.
   bool have_only_probed() const {
     return !has_tested_ && (users_.empty() || has_only_disabled_tests_) &&
-           (!has_used_at_import_ || has_skipped_);
+           (!has_used_at_import_ || has_skipped_) && (!has_used_in_fixture_ || has_any_skip_);
   }
 
  private:
@@ -29,7 +30,9 @@ class SkipProbes {
   bool is_disabled_ = false;              // The next test.
   bool is_independent_ = false;           // Likewise.
   bool has_used_at_import_ = false;
-  bool has_skipped_ = false;
+  bool has_used_in_fixture_ = false;
+  bool has_any_skip_ = false;
+  bool has_skipped_ = false;  // For a reason that a request may have given.
   bool has_tested_ = false;
 };
 

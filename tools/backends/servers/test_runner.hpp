@@ -75,6 +75,13 @@ class TestRunner final : public DeploymentPhase {
     // node while it was running.
     std::set<std::string> copy_steps = {}, remote_steps = {};
   };
+  // The use of the services by the commands; see note_contact().
+  struct Contact {
+    bool is_only_probe() const { return !has_tested && !command.empty(); }
+
+    std::string command;  // The last one that has used the network.
+    bool has_tested = false;
+  };
   // Its members refer to each other, so it must not be moved.
   struct Execution {
     Test* test;
@@ -219,8 +226,7 @@ class TestRunner final : public DeploymentPhase {
   bool has_overlapped_fault_ = false;
   // Why the latest execution of its command does not show that the guarded test has passed.
   std::optional<std::string> guard_doubt_ = "the guarded command has not ended";
-  bool has_test_contact_ = false;               // Since the first fault; see note_contact().
-  std::optional<std::string> probing_command_;  // Set if there is no such contact, but a probe.
+  Contact contact_before_fault_, contact_since_fault_;
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

@@ -6,6 +6,13 @@
 #include "tools/backends/servers/test_runner.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+constexpr const char* kProbeAdvice =
+    " used the services only before its tests began; check the tests' addresses, and whether they "
+    "were skipped. If that earlier step is a test, give it a command of its own";
+
+}  // namespace
 
 // Returns true if `node` now listens on a port of another node, and not for the servers' callbacks.
 bool TestRunner::listens_like_server(sim::Node& node) const {
@@ -25,10 +32,11 @@ bool TestRunner::listens_like_server(sim::Node& node) const {
 // A script often waits for its services, or prepares their data, before it calls a test runner.
 // That says nothing about the tests, which may be skipped or may use a mock. A script may
 // also go on to test a copy of the service that it has started itself. A script that compares the
-// two takes each step with both.
+// two takes each step with both. Without faults, only a skip casts doubt on the tests.
 void TestRunner::note_contact(const Execution& execution, const TestOutput& output) {
   const Test& test = *execution.test;
-  if (!execution.last_network_use || !has_faults_begun()) return;
+  if (!execution.last_network_use || test.kind == Kind::first) return;
+  Contact& contact = has_faults_begun() ? contact_since_fault_ : contact_before_fault_;
   const std::optional<Probes>& probes = execution.probes;
   const auto has_results = [&](const std::string& text) {
     return !read_output(execution, text, {}).cases.empty();
@@ -38,21 +46,24 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
                                !std::ranges::includes(probes->remote_steps, probes->copy_steps) &&
                                !contacts_.is_active(test.node->id(), *probes->copy_used_at);
   const std::vector<RunnerEvent>& events = execution.progress.test_events();
+  contact.has_tested |=
+      !has_faults_begun() &&
+      !std::ranges::contains(events, RunnerEvent::Kind::skipped, &RunnerEvent::kind);
   if (execution.skip_probes.have_only_probed() && test.node == &runner() && !has_no_server &&
       !contacts_.shares_volume(test.node->id())) {
-    if (!has_test_contact_) probing_command_ = test.name;
+    contact.command = test.name;
     return;
   }
-  has_test_contact_ |=
+  contact.has_tested |=
       !probes || execution.is_truncated || test.node != &runner() || has_no_server ||
       contacts_.shares_volume(test.node->id()) ||
       ((output.cases.empty() || !probes->has_later_step) && events.empty() && !has_tested_copy) ||
       has_results(probes->output) || has_results(execution.output.substr(0, probes->output_size));
-  probing_command_ = has_test_contact_ ? std::nullopt : std::optional(test.name);
+  contact.command = test.name;
 }
 
 bool TestRunner::has_reached_fault() const {
-  if (probing_command_) return false;
+  if (contact_since_fault_.is_only_probe()) return false;
   return std::ranges::any_of(faults_->records(), [this](const sim::FaultRecord& fault) {
     return fault.affected_any_node && std::ranges::any_of(tests_, [&](const Test& test) {
              return test.kind != Kind::first && test.has_started &&
@@ -96,13 +107,13 @@ void TestRunner::check_final_state() {
   } else if (!needs_none && !has_clients && has_faults_begun() && !has_reached_fault()) {
     miss("a test that reaches a faulted service");
     caveats_.insert(
-        probing_command_
-            ? *probing_command_ +
-                  " used the services only before its tests began; check the tests' addresses, and "
-                  "whether they were skipped. If that earlier step is a test, give it a command of "
-                  "its own"
+        contact_since_fault_.is_only_probe()
+            ? contact_since_fault_.command + kProbeAdvice
             : "no test exchanged anything with a service after a fault had affected it, not even "
               "through another service; check the tests' addresses, and whether they were skipped");
+  } else if (!has_clients && !has_faults_begun() && contact_before_fault_.is_only_probe()) {
+    miss("a test that uses a service");
+    caveats_.insert(contact_before_fault_.command + kProbeAdvice);
   }
   const auto runs_under_faults = [](const Test& test) {
     return test.kind != Kind::first && test.kind < Kind::eventually;

@@ -326,6 +326,12 @@ function hideKnownNodeFailure(test, context) {
   });
 }
 
+function sendHookStack(test, error) {
+  const [heading, ...rest] = `${error && error.stack}`.split("\n");
+  const frames = rest.filter((line) => /^ +at /.test(line));
+  send("hook_stack", test.name, suiteOfNodeTest(test), "", [heading.slice(0, 200), ...frames].join("\n"), rootSuite);
+}
+
 // Returns `source` without the text inside its strings, comments and brackets.
 function topLevelOf(source) {
   let depth = 0;
@@ -347,9 +353,10 @@ const nodeRun = {
   isMasked: false,
   isOver: false,
   parents: new WeakMap(), // True if a subtest has passed.
+  testsByContext: new WeakMap(),
 
   patch(Test, TestsStream) {
-    const { diagnostic, getRunArgs, postRun } = Test.prototype;
+    const { diagnostic, getRunArgs, postRun, runHook } = Test.prototype;
     const { emit } = TestsStream.prototype;
     let ending = null; // The test in the innermost call of postRun().
     Test.prototype.postRun = function () {
@@ -364,6 +371,14 @@ const nodeRun = {
     Test.prototype.getRunArgs = function () {
       const result = getRunArgs.apply(this, arguments);
       if (result.ctx && "passed" in result.ctx) hideKnownNodeFailure(this, result.ctx);
+      if (result.ctx) nodeRun.testsByContext.set(result.ctx, this);
+      return result;
+    };
+    // The runner ignores the error of a hook whose test has already failed.
+    Test.prototype.runHook = function (kind, args) {
+      const test = nodeRun.testsByContext.get(args && args.ctx);
+      const result = runHook.apply(this, arguments);
+      if (test && test.error && kind.startsWith("after")) result.catch((error) => sendHookStack(test, error.cause));
       return result;
     };
     // Depending on the version, a listener for one of these events sets the exit code.

@@ -270,6 +270,8 @@ class PytestPlugin(object):
         self.is_dry = any(getattr(option, name, False) for name in ("setuponly", "setupplan"))
         self.unrun = {}  # The location of each collected test without an outcome, by its id.
         self.failures = 0
+        self.named_fixtures = set()  # The arguments of the tests.
+        self.has_named_fixture_run = False
 
     def send(self, kind, test_id, location=("", ""), suffix=""):
         self.failures += kind in ("failed", "error")
@@ -288,6 +290,19 @@ class PytestPlugin(object):
     def pytest_collection_finish(self, session):
         send("imported")
         self.unrun = dict((item.nodeid, item) for item in session.items)
+        for item in session.items:
+            self.named_fixtures.update(getattr(getattr(item, "_fixtureinfo", None), "argnames", ()))
+
+    def pytest_fixture_setup(self, fixturedef, request):
+        yield
+        self.has_named_fixture_run |= fixturedef.argname in self.named_fixtures
+        info = getattr(getattr(request, "_pyfuncitem", None), "_fixtureinfo", None)
+        is_implicit = fixturedef.argname in getattr(info, "initialnames", ())
+        # pytest calls the set-up methods of classes and modules through fixtures of its own.
+        if is_implicit and not self.has_named_fixture_run and not fixturedef.argname.startswith(("_xunit", "_unittest")):
+            send("prepared")
+
+    pytest_fixture_setup.pytest_impl = {"hookwrapper": True}
 
     def pytest_runtest_logreport(self, report):
         is_subtest = hasattr(report, "context")
