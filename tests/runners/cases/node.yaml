@@ -1134,3 +1134,30 @@ probe_and_skip_without_faults:
       test("unit", () => {});
       test("service", { skip: !isRecent }, () => fetch("http://web/"));
   expect: inconclusive
+
+hooks_fail_because_of_known_test:
+  source: a hook removes a file that the test has not written, and another runs only after a success
+  command: node --test
+  files:
+    a.test.js: |
+      const { test } = require("node:test"), assert = require("node:assert");
+      test("exports", (t) => { t.after(() => require("fs").unlinkSync("out.csv")); assert.equal(3, 4); });
+      test("counts", (t) => { t.after(() => t.passed &&
+        assert.equal(1, 0));
+        assert.equal(3, 4); });
+  known:
+  - site: a.test.js:2
+  - site: a.test.js:5
+  expect: pass
+
+imported_response_beside_todo:
+  source: ours
+  nodes: [{name: web, command: [/usr/bin/python3, -m, http.server, '80'], ready: {port: 80}}]
+  command: node --test
+  files:
+    a.test.mjs: |
+      import { test } from "node:test";
+      const response = await fetch("http://web/");
+      test("responds", (t) => t.assert.ok(response.ok));
+      test.todo("later");
+  expect: pass

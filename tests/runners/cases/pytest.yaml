@@ -2442,3 +2442,54 @@ tests_examine_autouse_fixture_beside_skip:
       @pytest.mark.skip(reason="later")
       def test_other(): pass
   expect: pass
+
+autouse_method_stores_response_beside_skip:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  files:
+    client.py: *client
+    test_a.py: |
+      import client, pytest, unittest
+      @pytest.mark.skip(reason="later")
+      def test_other(): pass
+      class TestPage:
+          @pytest.fixture(autouse=True)
+          def fetch(self): self.page = client.get()
+          def test_page(self): assert self.page is None
+  expect: pass
+
+test_uses_autouse_fixture_indirectly_beside_skip:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  files:
+    client.py: *client
+    test_a.py: |
+      import client, pytest, unittest
+      @pytest.mark.skip(reason="later")
+      def test_other(): pass
+      @pytest.fixture(autouse=True)
+      def response(): return client.get()
+      @pytest.fixture
+      def body(response): return response
+      def test_body(body): pass
+  expect: pass
+
+set_up_precedes_autouse_fixture_beside_skip:
+  source: ours
+  nodes: *web
+  command: /usr/bin/python3 -m pytest
+  files:
+    client.py: *client
+    test_a.py: |
+      import client, pytest, unittest
+      @pytest.mark.skip(reason="later")
+      def test_other(): pass
+      @pytest.fixture(autouse=True)
+      def unrelated(): pass
+      class Page(unittest.TestCase):
+          @classmethod
+          def setUpClass(cls): client.get()
+          def test_page(self): pass
+  expect: pass

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "sim/core/qualified_name.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
@@ -164,6 +165,21 @@ std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const Ob
     has_moved = true;
   }
   return has_moved ? std::optional(std::move(moved)) : std::nullopt;
+}
+
+bool follows_triggers(const Scenario& run, const Scenario& triggered) {
+  const ObservedRun observed = observe_first_seed(run);
+  return std::ranges::all_of(observed.result.faults, [&](const sim::FaultRecord& record) {
+    const auto planned = std::ranges::find(triggered.faults, record.id, &sim::PlannedFault::id);
+    if (planned == triggered.faults.end() || !planned->trigger) return true;
+    const sim::Trigger& wanted = *planned->trigger;
+    const auto is_wanted = [&](const TriggerEvent& event) {
+      return event.index < record.began_event && !event.is_log_line &&
+             event.trigger.kind == wanted.kind &&
+             (wanted.name == "all" || sim::matches_name(wanted.name, event.trigger.name));
+    };
+    return std::cmp_greater_equal(std::ranges::count_if(observed.events, is_wanted), wanted.count);
+  });
 }
 
 }  // namespace ordeal::tools

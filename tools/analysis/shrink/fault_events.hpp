@@ -42,4 +42,8 @@ Scenario tie_faults_to_events(Scenario scenario,
 std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
                                               std::uint64_t seed, bool is_delayed = false);
 
+/// Runs `run`. Returns true if each of its faults begins after the events for which the fault with
+/// that id waits in `triggered`.
+bool follows_triggers(const Scenario& run, const Scenario& triggered);
+
 }  // namespace ordeal::tools

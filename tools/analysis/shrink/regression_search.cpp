@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
@@ -180,7 +181,8 @@ class RegressionSearch {
   }
 
   // An event may still occur, but no longer within the window of the bug: a program may buffer its
-  // log, or print a line earlier. As above, a recurrence at another time shows only that much.
+  // log, or print a line earlier. As above, a recurrence at another time shows only that much. One
+  // before the event shows nothing, because the check may presuppose that event.
   void search_beside_triggers() {
     const Scenario* original = guards_.original.get();
     const auto is_triggered = [this](const sim::PlannedFault& planned) {
@@ -189,9 +191,16 @@ class RegressionSearch {
     if (original == nullptr || !original->traits().runs_processes || wide_.passed == 0 ||
         has_performance_limit(*original) || std::ranges::none_of(original->faults, is_triggered))
       return;
-    if (search_in(at_drawn_times, wide_.seeds / 2).recurrences > 0)
-      doubt_ =
-          "it recurs if the faults do not wait for their events; check whether those have moved";
+    const std::uint64_t last = wide_.seeds / 2;
+    for (std::uint64_t first = 1; first <= last;) {
+      const SearchTally tally = search_in(at_drawn_times, last + 1 - first, first);
+      if (tally.recurrences == 0) return;
+      first = *tally.failing + 1;
+      if (!follows_triggers(failing_run_of(regression_, at_drawn_times, *tally.failing), *original))
+        continue;
+      doubt_ = "it recurs if a fault comes some time after its event; check whether that has moved";
+      return;
+    }
   }
 
   // Reports the search of `family` in place of that of the original scenario.

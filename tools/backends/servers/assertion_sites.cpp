@@ -113,6 +113,25 @@ Lines assertion_sites(const std::string& name, const std::vector<Lines>& section
   return sites.empty() ? Lines{""} : sites;
 }
 
+// Returns the sites of the failed `test`, and then those of the assertions in its hooks. Any other
+// error of a hook usually comes from a clean-up after the failure.
+Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& test) {
+  Lines sites, hooks;
+  for (const RunnerEvent& event : events) {
+    if (!event.concerns(test.name, test.suite)) continue;
+    if (event.kind == RunnerEvent::Kind::hook_stack) {
+      hooks.push_back(assertion_site(split_at(event.origin, '\n')));
+    } else if (test.site.empty() && !std::ranges::contains(sites, event.origin)) {
+      sites.push_back(event.origin);
+    }
+  }
+  if (sites.empty()) sites.push_back(test.site);
+  for (const std::string& site : hooks) {
+    if (!site.empty() && !std::ranges::contains(sites, site)) sites.push_back(site);
+  }
+  return sites;
+}
+
 }  // namespace
 
 std::string subtest_pattern(const std::string& description) {
@@ -170,23 +189,8 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
 void add_reported_sites(std::span<const RunnerEvent> events, std::vector<ReportedTest>& failed) {
   std::vector<ReportedTest> located;
   for (const ReportedTest& test : failed) {
-    const auto has_site = [&](const RunnerEvent& event) {
-      return event.kind == RunnerEvent::Kind::site && test.site.empty() &&
-             event.concerns(test.name, test.suite);
-    };
-    if (std::ranges::none_of(events, has_site)) located.push_back(test);
-    for (const RunnerEvent& event : events) {
-      const bool is_hook =
-          event.kind == RunnerEvent::Kind::hook_stack && event.concerns(test.name, test.suite);
-      if (!is_hook && !has_site(event)) continue;
-      const std::string site =
-          is_hook ? assertion_site(split_at(event.origin, '\n')) : event.origin;
-      const auto is_same = [&](const ReportedTest& each) {
-        return each.name == test.name && each.suite == test.suite && each.subtest == test.subtest &&
-               each.site == site;
-      };
-      if (std::ranges::none_of(located, is_same)) located.emplace_back(test).site = site;
-    }
+    for (const std::string& site : reported_sites(events, test))
+      located.emplace_back(test).site = site;
   }
   failed = std::move(located);
 }

@@ -102,15 +102,17 @@ std::vector<CheckMark> failed_marks(std::string_view output) {
 
 std::optional<std::string> unrepeated_failure(std::string_view output) {
   static const LogPattern emphatic("(✗|✘|✖|✕|❌).*FAIL"),
-      harmless("expected\\)?$|optional|wait|retry|again|[:=] *0$"), result(" ?FAIL(ED)?");
+      harmless(
+          "[ (](expected\\)?$|optional|waiting|retrying|will retry|trying again)|fail[a-z ]*[:=] "
+          "*0$"),
+      result("^FAIL(ED)? | FAIL(ED)?");
   if (!output.contains("FAIL")) return std::nullopt;
   for (const CheckMark& mark : failed_marks(output)) {
     if (!emphatic.match(mark.line) || is_failed_check(mark.line) ||
         harmless.match(lower_case(mark.line)))
       continue;
     const auto repeats = [name = result.replace_all(mark.name, "")](const std::string& line) {
-      return (line.contains("✅") || line.contains("✔") || reports_success(line)) &&
-             check_name(line).contains(name);
+      return !emphatic.match(line) && !is_summary(line) && check_name(line).contains(name);
     };
     if (std::ranges::none_of(split_at(output.substr(output.rfind(mark.line)), '\n'), repeats))
       return mark.name;

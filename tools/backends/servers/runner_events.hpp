@@ -18,12 +18,13 @@ namespace ordeal::tools {
 
 struct RunnerEvent {
   enum class Kind : std::uint8_t {
-    begin,     ///< A run begins. Jest and Vitest report only their tests.
-    dry,       ///< The run only pretends to run its tests.
-    buffer,    ///< The run reports the tests of a file at its end.
-    imported,  ///< The tests have been imported. Only Python sends this and the next three.
-    prepared,  ///< A fixture has run before any other, and no test asks for its value.
-    disabled,  ///< A decorator or a mark skips the next test, which thus does not run at all.
+    begin,      ///< A run begins. Jest and Vitest report only their tests.
+    dry,        ///< The run only pretends to run its tests.
+    buffer,     ///< The run reports the tests of a file at its end.
+    imported,   ///< The tests have been imported. Only Python sends this and the next three.
+    preparing,  ///< An `autouse` fixture begins, and no test asks for its value.
+    prepared,   ///< That fixture has ended.
+    disabled,   ///< A decorator or a mark skips the next test, which thus does not run at all.
     /// The source of the next test skips it for a reason that no request can have given.
     independent,
     abort,  ///< The run will end before its last test.

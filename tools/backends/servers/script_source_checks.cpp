@@ -151,7 +151,9 @@ bool ScriptSource::expects_failure_of(const ExecutedProgram& step) const {
          std::ranges::all_of(mentions, [this](std::size_t call) {
            const Statement& own = statements_[call];
            if (own.keyword == "!" && own.connector.empty()) return true;
-           if (own.keyword.empty() || check_patterns().test.match(own.text)) return false;
+           if ((own.keyword.empty() && own.connector != "&&") ||
+               check_patterns().test.match(own.text))
+             return false;
            for (std::size_t i = call + 1; i < statements_.size(); ++i) {
              const Statement& each = statements_[i];
              if (each.condition == call && !follows_failed_program(i) &&

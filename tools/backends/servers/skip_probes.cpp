@@ -14,7 +14,9 @@ void SkipProbes::on_network_use(int process, bool is_python) {
 void SkipProbes::on_event(const RunnerEvent& event, int process) {
   using enum RunnerEvent::Kind;
   if (event.kind == imported) has_used_at_import_ |= users_.erase(process) > 0;
-  if (event.kind == prepared) has_used_in_fixture_ |= users_.erase(process) > 0;
+  if (event.kind == preparing) has_used_before_fixture_ = users_.contains(process);
+  if (event.kind == prepared && !has_used_before_fixture_)
+    has_used_in_fixture_ |= users_.erase(process) > 0;
   has_any_skip_ |= event.kind == skipped;
   is_disabled_ |= event.kind == disabled || event.kind == independent;
   is_independent_ |= event.kind == independent;

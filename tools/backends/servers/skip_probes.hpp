@@ -23,6 +23,8 @@ class SkipProbes {
     return !has_tested_ && (users_.empty() || has_only_disabled_tests_) &&
            (!has_used_at_import_ || has_skipped_) && (!has_used_in_fixture_ || has_any_skip_);
   }
+  /// Returns true if a request may have been the reason for a skip.
+  bool has_dependent_skip() const { return has_skipped_; }
 
  private:
   std::set<int> users_;                   // Since the last test that has run.
@@ -30,9 +32,10 @@ class SkipProbes {
   bool is_disabled_ = false;              // The next test.
   bool is_independent_ = false;           // Likewise.
   bool has_used_at_import_ = false;
+  bool has_used_before_fixture_ = false;
   bool has_used_in_fixture_ = false;
   bool has_any_skip_ = false;
-  bool has_skipped_ = false;  // For a reason that a request may have given.
+  bool has_skipped_ = false;
   bool has_tested_ = false;
 };
 

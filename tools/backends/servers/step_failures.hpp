@@ -67,7 +67,8 @@ class StepFailures {
   /// Returns the steps that are named like tests, and have failed in their last run although their
   /// script does not test their status.
   const std::set<std::string>& failed_tests() const { return failed_tests_; }
-  /// Returns true if steps have failed at this site, and none has passed there; see ExitSites.
+  /// Returns true if the last run of a filter at this site has failed, or that of every step there;
+  /// see ExitSites.
   bool has_failed_at(const std::string& site) const;
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
@@ -85,6 +86,11 @@ class StepFailures {
   bool is_passed_on(sim::process::ExitStatus status) const;
 
  private:
+  struct Outcome {
+    bool has_passed = false;  // In the last run.
+    bool is_filter = false;   // It compares the output of the step before it.
+  };
+
   struct RecentStep {
     sim::process::ExecutedProgram program;
     std::string site;  // See ExitSites::last_step.
@@ -136,7 +142,8 @@ class StepFailures {
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
   std::set<std::string> all_, failed_tests_;
   FailedSteps lost_;
-  std::map<std::string, bool> site_outcomes_;                 // True if a step has passed there.
+  // By site, and then by the arguments of the step.
+  std::map<std::string, std::map<std::vector<std::string>, Outcome>> outcomes_;
   std::map<std::string, std::set<std::string>> check_sites_;  // By cause.
   RecipeLine last_line_;
   std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.

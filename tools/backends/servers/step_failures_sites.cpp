@@ -1,6 +1,7 @@
 // Implements the part of StepFailures that locates an exit or a `FAIL:` line within its script.
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "tools/backends/servers/step_failures.hpp"
@@ -59,7 +60,11 @@ std::set<std::string> StepFailures::sites_of_check(const std::string& cause) con
 }
 
 bool StepFailures::has_failed_at(const std::string& site) const {
-  return site_outcomes_.contains(site) && !site_outcomes_.at(site);
+  if (!outcomes_.contains(site)) return false;
+  const auto outcomes = outcomes_.at(site) | std::views::values;
+  return std::ranges::none_of(outcomes, &Outcome::has_passed) ||
+         std::ranges::any_of(outcomes,
+                             [](Outcome each) { return each.is_filter && !each.has_passed; });
 }
 
 // A `FAIL:` line stands for the step before it, and for those that it names.
@@ -98,9 +103,13 @@ void StepFailures::note_outcome(const sim::process::ChildExit& child, int script
   const bool has_passed = child.status.is_success();
   if (!has_passed && programs_.source_of(*programs_.find(script)).expects_failure_of(called))
     return;
-  site_outcomes_[request_name(called)] |= has_passed;
-  if (compares(called) && !steps.empty())
-    site_outcomes_[site_after(steps.back().program)] |= has_passed;
+  outcomes_[request_name(called)][called.arguments] = {has_passed};
+  if (!compares(called) || steps.empty()) return;
+  const auto is_operand = [&](const std::string& path) {
+    return path.ends_with('/' + called.arguments.back()) || path == called.arguments.back();
+  };
+  outcomes_[site_after(steps.back().program)][called.arguments] = {
+      has_passed, std::ranges::none_of(programs_.find(child.id)->paths_read, is_operand)};
 }
 
 // Updates the recent steps of `script`, and notes a test whose status it loses. Passes the sites of

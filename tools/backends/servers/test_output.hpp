@@ -70,7 +70,7 @@ struct TestOutput {
   /// A step has failed with the known tests in `failed` and with others, which a retry has passed.
   bool has_retried_step = false;
   std::size_t report_files = 0;
-  std::vector<RunnerEvent> site_events;  ///< See RunnerEvent::Kind::site.
+  std::vector<RunnerEvent> site_events;  ///< See RunnerEvent::Kind::site and `hook_stack`.
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().
   std::string text;

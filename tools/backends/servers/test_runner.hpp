@@ -97,7 +97,8 @@ class TestRunner final : public DeploymentPhase {
     std::optional<sim::Time> error_output_until = {};
     bool is_over = false;
     bool has_run_only_make = true;
-    bool is_truncated = false;  // The beginning of `output` has been dropped.
+    bool tests_exit_of_process = false;  // See tests_exit_code().
+    bool is_truncated = false;           // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
     MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.

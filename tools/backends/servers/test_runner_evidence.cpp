@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kProbeAdvice =
     " used the services only before its tests began; check the tests' addresses, and whether they "
-    "were skipped. If that earlier step is a test, give it a command of its own";
+    "were skipped. If an earlier step is the test, give it a command of its own";
 
 }  // namespace
 
@@ -46,9 +46,8 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
                                !std::ranges::includes(probes->remote_steps, probes->copy_steps) &&
                                !contacts_.is_active(test.node->id(), *probes->copy_used_at);
   const std::vector<RunnerEvent>& events = execution.progress.test_events();
-  contact.has_tested |=
-      !has_faults_begun() &&
-      !std::ranges::contains(events, RunnerEvent::Kind::skipped, &RunnerEvent::kind);
+  contact.has_tested |= !has_faults_begun() && !execution.skip_probes.has_dependent_skip() &&
+                        !execution.skip_probes.have_only_probed();
   if (execution.skip_probes.have_only_probed() && test.node == &runner() && !has_no_server &&
       !contacts_.shares_volume(test.node->id())) {
     contact.command = test.name;
@@ -99,6 +98,9 @@ void TestRunner::check_final_state() {
   };
   const bool is_only_setup = tests_of(Kind::first).size() == tests_.size();
   const bool has_clients = !control_.deployment().client.command.empty();
+  const auto is_under_test = [](const NodeGroup& group) {
+    return !group.is_auxiliary && !group.runs_once && group.name != kTestRunner;
+  };
   const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
   if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
     miss("a test after the set-up");
@@ -111,7 +113,8 @@ void TestRunner::check_final_state() {
             ? contact_since_fault_.command + kProbeAdvice
             : "no test exchanged anything with a service after a fault had affected it, not even "
               "through another service; check the tests' addresses, and whether they were skipped");
-  } else if (!has_clients && !has_faults_begun() && contact_before_fault_.is_only_probe()) {
+  } else if (!has_clients && !has_faults_begun() && contact_before_fault_.is_only_probe() &&
+             std::ranges::any_of(control_.deployment().groups, is_under_test)) {
     miss("a test that uses a service");
     caveats_.insert(contact_before_fault_.command + kProbeAdvice);
   }

@@ -244,11 +244,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   }
   const bool is_excused =
       follows_server_failure(execution) || control_.failures().is_known(name, {});
-  const CommandPrograms::Process* first =
-      execution.programs.find(execution.programs.first_process());
-  const bool ignores_processes = first != nullptr && execution.output.contains("AssertionError") &&
-                                 !execution.programs.source_of(*first).text().contains("exitcode");
-  if (!is_excused && has_failed_thread(execution.output, ignores_processes)) {
+  if (!is_excused && has_failed_thread(execution.output, !execution.tests_exit_of_process)) {
     suspicions_.emplace(
         name +
             " succeeded despite a failed assertion in a thread or a process; it must pass "

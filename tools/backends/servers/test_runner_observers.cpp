@@ -47,6 +47,16 @@ sim::process::RunningProcess running_process(sim::process::Host& host, int proce
   return host.find_process(process).value_or(sim::process::RunningProcess{});
 }
 
+// Returns true if a program around `process` decides on the `exitcode` of `multiprocessing`.
+bool tests_exit_code(const CommandPrograms& programs, int process) {
+  static const LogPattern decision("(assert|if |exit\\(|return )[^\n]*\\.exitcode");
+  for (auto* each = programs.find(programs.owner_of(process)); each != nullptr;
+       each = programs.find(each->parent)) {
+    if (decision.match(programs.source_of(*each).text())) return true;
+  }
+  return false;
+}
+
 bool is_named_like_test(const sim::process::ExecutedProgram& program) {
   static const LogPattern test(
       "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
@@ -221,6 +231,8 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   const auto add_output = [&execution](bool is_visible, std::string_view bytes, int process) {
     execution.failed_steps.on_output(bytes, process, is_visible);
     execution.lost_checks.on_output(bytes, process, is_visible);
+    if (bytes.contains("AssertionError"))
+      execution.tests_exit_of_process |= tests_exit_code(execution.programs, process);
     if (execution.checks) execution.checks->on_output(bytes, process, is_visible);
   };
   prepend(command.on_redirected_output, std::bind_front(add_output, false));

@@ -144,14 +144,17 @@ std::string site_in_message(const std::string& line, bool is_message) {
   static const LogPattern perl(
       " at ([^ ]*/)?([^ /]+) line ([0-9]+)(, <[^>]*> (line|chunk) [0-9]+)?\\.$"),
       location("^([^ :]*/)?([^ :/]+\\.[a-z]+:[0-9]+): "),
-      request("(^| )((GET|PUT|POST|PATCH|DELETE) (/api|/v[0-9]+)*/[-A-Za-z_]+)($|[^-A-Za-z_0-9])"),
-      name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
+      request(
+          "(^| )((GET|PUT|POST|PATCH|DELETE) "
+          "(/api|/v[0-9]+)*/[-A-Za-z_]+(/[0-9]+/[-A-Za-z_]+)*)($|[^-A-Za-z_0-9])"),
+      id("/[0-9]+"), name("(\\((read|sett)ing |KeyError[(:] ?|has no attribute )('[A-Za-z_]+')");
   if (const auto parts = perl.groups(line); !parts.empty()) return parts[2] + ':' + parts[3];
   if (!is_message) return "";
   if (const auto parts = location.groups(line); !parts.empty()) return parts[2];
   if (const auto parts = name.groups(line); !parts.empty()) return parts[3];
-  const std::vector<std::string> parts = request.groups(line);  // The rest of its path may vary.
-  return parts.empty() ? "" : parts[2];
+  const std::vector<std::string> parts =
+      request.groups(line);  // The rest of its path may be a name.
+  return parts.empty() ? "" : id.replace_all(parts[2], "/N");
 }
 
 }  // namespace ordeal::tools

@@ -319,7 +319,11 @@ const suiteOfNodeTest = (test) => pathOfNodeTest(test).slice(0, -1).map((each) =
 
 // The hooks see a known test pass.
 function hideKnownNodeFailure(test, context) {
-  const isKnown = () => Boolean(test.error) && send("known", test.name, suiteOfNodeTest(test));
+  const isKnown = () => {
+    const isHidden = Boolean(test.error) && send("known", test.name, suiteOfNodeTest(test));
+    if (isHidden) nodeRun.hidden.add(test);
+    return isHidden;
+  };
   Object.defineProperties(context, {
     passed: { get: () => test.passed || isKnown(), configurable: true },
     error: { get: () => (isKnown() ? null : test.error), configurable: true },
@@ -327,6 +331,7 @@ function hideKnownNodeFailure(test, context) {
 }
 
 function sendHookStack(test, error) {
+  if (nodeRun.hidden.has(test)) return; // The hook may have run only for that reason.
   const [heading, ...rest] = `${error && error.stack}`.split("\n");
   const frames = rest.filter((line) => /^ +at /.test(line));
   send("hook_stack", test.name, suiteOfNodeTest(test), "", [heading.slice(0, 200), ...frames].join("\n"), rootSuite);
@@ -354,6 +359,7 @@ const nodeRun = {
   isOver: false,
   parents: new WeakMap(), // True if a subtest has passed.
   testsByContext: new WeakMap(),
+  hidden: new WeakSet(), // The failed tests that a hook has seen pass.
 
   patch(Test, TestsStream) {
     const { diagnostic, getRunArgs, postRun, runHook } = Test.prototype;
@@ -422,6 +428,7 @@ const nodeRun = {
     this.parents.set(test.parent, this.parents.get(test.parent) || kind === "passed");
     if (kind === null) return;
     if (kind === "failed") [this.hasFailed, this.isMasked] = [true, false];
+    if (path.some((each) => each.isTodo || each.expectFailure)) send("independent");
     const file = isNodeTestFile ? mainFile : (path[0].loc || {}).file;
     send(kind, test.name, suiteOfNodeTest(test), file || "", test.loc ? Object.values(test.loc) : "", rootSuite);
   },

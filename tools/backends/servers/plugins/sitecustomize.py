@@ -262,6 +262,21 @@ for name, hook in vars(KnownPytestFailures).items():
         hook.pytest_impl = {"hookwrapper": True, "trylast": True}
 
 
+def fixtures_of(item):
+    """Returns the names of the fixtures that a test asks for, even indirectly."""
+    info = getattr(item, "_fixtureinfo", None)
+    if info is None:
+        return set()
+    pending = list(info.argnames) + [name for mark in item.iter_markers("usefixtures") for name in mark.args]
+    names = set()
+    while pending:
+        name = pending.pop()
+        if name not in names:
+            names.add(name)
+            pending += [each for fixture in info.name2fixturedefs.get(name, ()) for each in fixture.argnames]
+    return names
+
+
 class PytestPlugin(object):
     def __init__(self, config):
         self.config = config
@@ -270,8 +285,7 @@ class PytestPlugin(object):
         self.is_dry = any(getattr(option, name, False) for name in ("setuponly", "setupplan"))
         self.unrun = {}  # The location of each collected test without an outcome, by its id.
         self.failures = 0
-        self.named_fixtures = set()  # The arguments of the tests.
-        self.has_named_fixture_run = False
+        self.named_fixtures = set()  # Those that any test asks for.
 
     def send(self, kind, test_id, location=("", ""), suffix=""):
         self.failures += kind in ("failed", "error")
@@ -291,15 +305,17 @@ class PytestPlugin(object):
         send("imported")
         self.unrun = dict((item.nodeid, item) for item in session.items)
         for item in session.items:
-            self.named_fixtures.update(getattr(getattr(item, "_fixtureinfo", None), "argnames", ()))
+            self.named_fixtures |= fixtures_of(item)
 
     def pytest_fixture_setup(self, fixturedef, request):
-        yield
-        self.has_named_fixture_run |= fixturedef.argname in self.named_fixtures
+        # A method may store a response for its tests. pytest calls set-up methods through fixtures of its own.
+        is_method = "::" in fixturedef.baseid or fixturedef.argname.startswith(("_xunit", "_unittest"))
         info = getattr(getattr(request, "_pyfuncitem", None), "_fixtureinfo", None)
-        is_implicit = fixturedef.argname in getattr(info, "initialnames", ())
-        # pytest calls the set-up methods of classes and modules through fixtures of its own.
-        if is_implicit and not self.has_named_fixture_run and not fixturedef.argname.startswith(("_xunit", "_unittest")):
+        is_autouse = fixturedef.argname in set(getattr(info, "initialnames", ())) - self.named_fixtures
+        if is_autouse and not is_method:
+            send("preparing")
+        yield
+        if is_autouse and not is_method:
             send("prepared")
 
     pytest_fixture_setup.pytest_impl = {"hookwrapper": True}
