@@ -53,7 +53,7 @@ TEST_CASE("a failed assertion has a site, and another exception has none") {
        "\n_ _ _\nE  assert 0\nt/b.py:5: AssertionError\n"
        "_ test_x_io _\nt/a.py:12: OSError\nFAILED t/a.py::A::test_x\nFAILED "
        "t/a.py::B::test_x\nFAILED t/a.py::test_x_io",
-       "a.py:3,b.py:5,"},
+       "a.py:3,b.py:5, called at a.py:9,"},
       {"= FAILURES =\n_ test_x _\na.py:3: in test_x\n    assert 0\nE   assert 0", "a.py:3"},
       {"FAIL: test_x (a.A.test_x)\n  File \"/p/a.py\", line 6, in test_x\n  File "
        "\"/usr/lib/python3.11/unittest/mock.py\", line 9, in f\nAssertionError",
