@@ -176,7 +176,11 @@ std::optional<std::vector<std::string>> TestRunner::guarded_steps(const Executio
       std::ranges::none_of(output.masked_causes, is_own))
     return std::nullopt;
   const std::string& site = control_.failures().guarded_site;
-  if (!site.empty() && execution.checks->has_run(site)) return std::vector{site};
+  // A utility that compares nothing only prepares a check, and a fix may well replace it.
+  const sim::process::ExecutedProgram step{site.substr(0, site.find(' '))};
+  if (!site.empty() && execution.checks->has_run(site) &&
+      (!is_standard_utility(step) || compares(step)))
+    return std::vector{site};
   std::vector steps(std::from_range, execution.failed_steps.exit_sites().programs);
   std::erase_if(steps, [&](const std::string& each) { return !execution.checks->has_run(each); });
   return steps;
