@@ -173,8 +173,10 @@ bool follows_triggers(const Scenario& run, const Scenario& triggered) {
     const auto planned = std::ranges::find(triggered.faults, record.id, &sim::PlannedFault::id);
     if (planned == triggered.faults.end() || !planned->trigger) return true;
     const sim::Trigger& wanted = *planned->trigger;
+    const sim::Time armed = planned->at.value_or(sim::Time{}) + observed.result.setup_time;
     const auto is_wanted = [&](const TriggerEvent& event) {
-      return event.index < record.began_event && !event.is_log_line &&
+      return event.time >= armed && (wanted.node.empty() || event.trigger.node == wanted.node) &&
+             event.index < record.began_event && !event.is_log_line &&
              event.trigger.kind == wanted.kind &&
              (wanted.name == "all" || sim::matches_name(wanted.name, event.trigger.name));
     };

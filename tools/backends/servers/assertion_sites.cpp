@@ -189,8 +189,13 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
 void add_reported_sites(std::span<const RunnerEvent> events, std::vector<ReportedTest>& failed) {
   std::vector<ReportedTest> located;
   for (const ReportedTest& test : failed) {
-    for (const std::string& site : reported_sites(events, test))
-      located.emplace_back(test).site = site;
+    for (const std::string& site : reported_sites(events, test)) {
+      const auto is_same = [&](const ReportedTest& each) {
+        return each.name == test.name && each.suite == test.suite && each.site == site;
+      };
+      if (site == test.site || std::ranges::none_of(located, is_same))
+        located.emplace_back(test).site = site;
+    }
   }
   failed = std::move(located);
 }

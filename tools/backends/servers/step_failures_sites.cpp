@@ -1,6 +1,7 @@
 // Implements the part of StepFailures that locates an exit or a `FAIL:` line within its script.
 
 #include <algorithm>
+#include <filesystem>
 #include <ranges>
 #include <utility>
 
@@ -105,8 +106,10 @@ void StepFailures::note_outcome(const sim::process::ChildExit& child, int script
     return;
   outcomes_[request_name(called)][called.arguments] = {has_passed};
   if (!compares(called) || steps.empty()) return;
-  const auto is_operand = [&](const std::string& path) {
-    return path.ends_with('/' + called.arguments.back()) || path == called.arguments.back();
+  const auto is_operand = [&](const std::filesystem::path& path) {
+    return std::ranges::any_of(
+        called.arguments | std::views::drop(1),
+        [&](const std::filesystem::path& each) { return each.filename() == path.filename(); });
   };
   outcomes_[site_after(steps.back().program)][called.arguments] = {
       has_passed, std::ranges::none_of(programs_.find(child.id)->paths_read, is_operand)};

@@ -262,6 +262,9 @@ for name, hook in vars(KnownPytestFailures).items():
         hook.pytest_impl = {"hookwrapper": True, "trylast": True}
 
 
+SET_UP_FIXTURES = ("_xunit", "xunit_", "_unittest", "_Module__pytest_")  # Their prefixes in all versions.
+
+
 def fixtures_of(item):
     """Returns the names of the fixtures that a test asks for, even indirectly."""
     info = getattr(item, "_fixtureinfo", None)
@@ -309,7 +312,7 @@ class PytestPlugin(object):
 
     def pytest_fixture_setup(self, fixturedef, request):
         # A method may store a response for its tests. pytest calls set-up methods through fixtures of its own.
-        is_method = "::" in fixturedef.baseid or fixturedef.argname.startswith(("_xunit", "_unittest"))
+        is_method = "::" in fixturedef.baseid or fixturedef.argname.startswith(SET_UP_FIXTURES)
         info = getattr(getattr(request, "_pyfuncitem", None), "_fixtureinfo", None)
         is_autouse = fixturedef.argname in set(getattr(info, "initialnames", ())) - self.named_fixtures
         if is_autouse and not is_method:
