@@ -1147,8 +1147,21 @@ hooks_fail_because_of_known_test:
         assert.equal(3, 4); });
   known:
   - site: a.test.js:2
-  - site: a.test.js:5
+  - {subject: counts, site: 'a.test.js:4'}
+  - {subject: counts, site: 'a.test.js:5'}
   expect: pass
+
+hook_logs_outcome_and_fails:
+  source: ours
+  command: node --test
+  files:
+    a.test.js: |
+      const { test, afterEach } = require("node:test"), assert = require("node:assert");
+      afterEach((t) => { console.log(t.passed); assert.equal(1, 2); });
+      test("adds", () => assert.equal(3, 4));
+  known:
+  - {subject: adds, site: 'a.test.js:3'}
+  expect: fail
 
 imported_response_beside_todo:
   source: ours

@@ -105,14 +105,18 @@ std::optional<std::string> unrepeated_failure(std::string_view output) {
       harmless(
           "[ (](expected\\)?$|optional|waiting|retrying|will retry|trying again)|fail[a-z ]*[:=] "
           "*0$"),
-      result("^FAIL(ED)? | FAIL(ED)?");
+      result("^FAIL(ED)? | FAIL(ED)?"),
+      recovery(
+          "✅|✔|✓|(^ *|[.:[] *| is( now)? )(ok|pass(ed)?|up|ready|healthy)($|[]!.:\r]| +\\()|^ "
+          "*(ok|pass(ed)?) | (succeeded|recovered|passed)");
   if (!output.contains("FAIL")) return std::nullopt;
   for (const CheckMark& mark : failed_marks(output)) {
     if (!emphatic.match(mark.line) || is_failed_check(mark.line) ||
         harmless.match(lower_case(mark.line)))
       continue;
     const auto repeats = [name = result.replace_all(mark.name, "")](const std::string& line) {
-      return !emphatic.match(line) && !is_summary(line) && check_name(line).contains(name);
+      return recovery.match(lower_case(without_colors(line))) && !emphatic.match(line) &&
+             check_name(line).contains(name);
     };
     if (std::ranges::none_of(split_at(output.substr(output.rfind(mark.line)), '\n'), repeats))
       return mark.name;

@@ -23,7 +23,7 @@ struct CheckMark {
 std::vector<CheckMark> failed_marks(std::string_view output);
 
 /// Returns the name of a check that `output` marks with both a symbol and the word "FAIL", and does
-/// not mention later without such a mark.
+/// not report as passed later.
 std::optional<std::string> unrepeated_failure(std::string_view output);
 
 /// Returns true for a line such as "ERROR: API tests failed", which may follow any failed check.

@@ -156,17 +156,20 @@ bool ends_with_failed_assertion(std::string_view output) {
   if (tracebacks.empty() || !tracebacks.back().contains("AssertionError") || last.empty() ||
       !tracebacks.back().contains(last.front() + '\n'))
     return false;
-  static const LogPattern tolerated("[Aa]ttempt|[Rr]etry|[Ee]xpected");
+  // has_failed_thread() decides on a process of multiprocessing.
+  static const LogPattern tolerated("[Aa]ttempt|[Rr]etry|[Ee]xpected|^Process [^ ]+:$");
   const std::string heading = tracebacks.back().substr(0, tracebacks.back().find('\n'));
-  const auto begin = std::ranges::find_last(lines, heading).begin();
+  auto begin = lines.end();  // Each exception of a chain has that heading.
+  for (auto count = std::ranges::count(split_at(tracebacks.back(), '\n'), heading); count > 0;
+       --count)
+    begin = std::ranges::find_last(lines.begin(), begin, heading).begin();
   return begin == lines.begin() || !tolerated.match(*std::prev(begin));
 }
 
 bool has_failed_thread(std::string_view output, bool with_processes) {
   static const LogPattern exception("^ *[A-Za-z_.]+(Error|Exception)(:|$)"),
       chain("^ *(During handling of|The above exception was)");
-  static const LogPattern thread("Exception in thread .*:$"),
-      process("^Process [A-Za-z]+-[0-9:]+:$");
+  static const LogPattern thread("Exception in thread .*:$"), process("^Process [^ ]+:$");
   if (!output.contains("AssertionError")) return false;
   const Lines lines = split_at(output, '\n');
   bool is_in_report = false;

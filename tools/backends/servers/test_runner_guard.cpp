@@ -256,8 +256,7 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
         kUnconfirmedFailureCode);
   }
   const bool has_runner = !output.cases.empty() || !execution.progress.test_events().empty();
-  if (!is_excused && !has_runner && !execution.tests_exit_of_process &&
-      ends_with_failed_assertion(execution.output)) {
+  if (!is_excused && !has_runner && ends_with_failed_assertion(execution.output)) {
     suspicions_.emplace(name +
                             " succeeded, but its output ends with a failed assertion; it must "
                             "exit with an error after that",

@@ -319,11 +319,7 @@ const suiteOfNodeTest = (test) => pathOfNodeTest(test).slice(0, -1).map((each) =
 
 // The hooks see a known test pass.
 function hideKnownNodeFailure(test, context) {
-  const isKnown = () => {
-    const isHidden = Boolean(test.error) && send("known", test.name, suiteOfNodeTest(test));
-    if (isHidden) nodeRun.hidden.add(test);
-    return isHidden;
-  };
+  const isKnown = () => Boolean(test.error) && send("known", test.name, suiteOfNodeTest(test));
   Object.defineProperties(context, {
     passed: { get: () => test.passed || isKnown(), configurable: true },
     error: { get: () => (isKnown() ? null : test.error), configurable: true },
@@ -331,7 +327,6 @@ function hideKnownNodeFailure(test, context) {
 }
 
 function sendHookStack(test, error) {
-  if (nodeRun.hidden.has(test)) return; // The hook may have run only for that reason.
   const [heading, ...rest] = `${error && error.stack}`.split("\n");
   const frames = rest.filter((line) => /^ +at /.test(line));
   send("hook_stack", test.name, suiteOfNodeTest(test), "", [heading.slice(0, 200), ...frames].join("\n"), rootSuite);
@@ -359,7 +354,6 @@ const nodeRun = {
   isOver: false,
   parents: new WeakMap(), // True if a subtest has passed.
   testsByContext: new WeakMap(),
-  hidden: new WeakSet(), // The failed tests that a hook has seen pass.
 
   patch(Test, TestsStream) {
     const { diagnostic, getRunArgs, postRun, runHook } = Test.prototype;
