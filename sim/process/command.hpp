@@ -110,6 +110,11 @@ struct Command {
   std::function<void(const std::string& path, int process)> on_file_created = {};
   /// Likewise, for each read(2) from a file of the file system, and each source that Ruby opens.
   std::function<void(const std::string& path, int process)> on_file_read = {};
+  /// Likewise, for such a read from a descriptor above 9, where shells keep their scripts. If this
+  /// returns true, the read gets the result of `read_script`, which has at most `size` bytes.
+  std::function<bool(const std::string& path, int descriptor, int process)> serves_script = {};
+  std::function<std::string_view(std::size_t offset, std::size_t size, int process)> read_script =
+      {};
   /// Likewise, whenever a process begins a program, including the first one, whose `parent` is 0.
   std::function<void(const ExecutedProgram&, int process, int parent)> on_program_start = {};
   /// Likewise, for each read(2) from a pipe.

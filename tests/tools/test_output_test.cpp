@@ -180,7 +180,7 @@ TEST_CASE("a failure counts outside a test case, and in a truncated report") {
   CHECK(read_test_output("<testsuite><testcase name='a'><failure>x").is_incomplete);
 }
 
-TEST_CASE("the subtests of unittest fail at different sites, unless they differ only in numbers") {
+TEST_CASE("the subtests of unittest fail at different sites, unless only their data differ") {
   std::string text;
   for (const std::string subtest : {"(size=1)", "(size=20)", "[banner]"}) {
     text += "FAIL: test_api (a.T) " + subtest + "\n  File \"a.py\", line " +

@@ -105,12 +105,28 @@ Result read_signals(Call& call, Fd descriptor, const SignalFile& file, TransferM
   return count;
 }
 
+// See Command::serves_script.
+Result read_script(Call& call, Fd descriptor, const Pieces& pieces) {
+  const Result offset = call.execute(SYS_lseek, descriptor, 0, SEEK_CUR);
+  if (offset < 0) return offset;
+  const std::string_view bytes = call.process.job->command.read_script(
+      static_cast<std::size_t>(offset), total_size(pieces), call.process.id);
+  call.tracee.scatter(pieces, 0, bytes);
+  call.execute(SYS_lseek, descriptor, bytes.size(), SEEK_CUR);
+  return static_cast<Result>(bytes.size());
+}
+
 Result read_file(Call& call, Fd descriptor, TransferMemory memory, int flags = 0) {
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file || dynamic_cast<RealFile*>(file.get()) != nullptr) {
-    if (const auto& notify = call.process.job->command.on_file_read)
-      notify(call.tracee.path_of(descriptor), call.process.id);
-    return kNative;
+    constexpr int kUserDescriptorMax = 9;
+    const Command& command = call.process.job->command;
+    if (!command.on_file_read) return kNative;
+    const std::string path = call.tracee.path_of(descriptor);
+    command.on_file_read(path, call.process.id);
+    const bool is_script = descriptor > kUserDescriptorMax && command.serves_script &&
+                           command.serves_script(path, descriptor, call.process.id);
+    return is_script ? read_script(call, descriptor, memory.pieces(call)) : kNative;
   }
   if (const auto* signals = dynamic_cast<SignalFile*>(file.get())) {
     if (file->poll(call.thread) == 0) return call.block_on(file, {});

@@ -1151,6 +1151,25 @@ hooks_fail_because_of_known_test:
   - {subject: counts, site: 'a.test.js:5'}
   expect: pass
 
+console_assert_before_last_line:
+  source: ours
+  command: node a.js
+  files:
+    a.js: console.assert(1 === 2, "total"); console.log("done");
+  expect: inconclusive
+
+hook_throws_beside_known_test:
+  source: ours
+  command: node --test
+  files:
+    a.test.js: |
+      const { test, afterEach } = require("node:test"), assert = require("node:assert");
+      afterEach(() => { throw new Error("a connection has leaked"); });
+      test("adds", () => assert.equal(3, 4));
+  known:
+  - {subject: adds, site: 'a.test.js:3'}
+  expect: fail
+
 hook_logs_outcome_and_fails:
   source: ours
   command: node --test

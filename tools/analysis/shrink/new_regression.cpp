@@ -154,11 +154,22 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-// Sets RegressionGuard::test, and RegressionGuard::others for a check or a target. A script that
+// Returns RegressionGuard::assertions. That of another bug need not remain.
+Strings assertions_of(const FailureKey& key, const RunResult& result) {
+  const bool is_alone = std::ranges::all_of(
+      result.failures(), [&](const RunFailure& each) { return each.key == key; });
+  Strings assertions(std::from_range, result.cluster.failed_assertions);
+  std::erase_if(assertions,
+                [&](const std::string& each) { return !is_alone && !key.cause.contains(each); });
+  return assertions;
+}
+
+// Sets RegressionGuard::assertions and `test`, and `others` for a check or a target. A script that
 // stops at the failure goes on once that is known, as it will after the fix, and may then run
 // further tests with the same name, or further targets.
 void record_guarded_test(Scenario regression, const FailureKey& key, const RunResult& result,
                          RegressionGuard& guards) {
+  guards.assertions = assertions_of(key, result);
   const std::optional<GuardedTest>& failed = result.cluster.guarded_test;
   if (!failed && !is_target_cause(key.cause)) return;
   regression.known_failures.emplace_back().pattern = FailurePattern::of(key);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <ranges>
+#include <set>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -15,6 +16,9 @@ namespace ordeal::tools {
 namespace {
 
 using Lines = std::vector<std::string>;
+
+// A frame of JavaScript or of the JVM.
+constexpr const char* kStackFrame = "([^ /(]+\\.[cm]?[jt]sx?|[^ /(]+\\.java|[^ /(]+\\.kt):([0-9]+)";
 
 struct AssertionFormat {
   LogPattern failure;  // Matches a line of a failed assertion.
@@ -66,7 +70,7 @@ std::string assertion_site(const Lines& section) {
        LogPattern("([^ /]+):([0-9]+)"), true},
       {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: "
                   ")?expect\\(|^    operator: "),
-       LogPattern("([^ /(]+\\.[cm]?[jt]sx?|[^ /(]+\\.java|[^ /(]+\\.kt):([0-9]+)"), true}};
+       LogPattern(kStackFrame), true}};
   for (const AssertionFormat& format : kFormats) {
     const auto failure = std::ranges::find_if(
         section, [&](const std::string& line) { return format.failure.match(line).has_value(); });
@@ -78,6 +82,32 @@ std::string assertion_site(const Lines& section) {
     if (!site.empty()) return site;
   }
   return "";
+}
+
+// Returns the contents of the files of Python in `traceback`, other than those of libraries.
+std::string source_of(const Lines& traceback, const FileReader& read_file) {
+  static const LogPattern frame("^( +File \")?([^ \":]+\\.py)(\", line |:)[0-9]");
+  std::set<std::string> paths;
+  for (const std::string& line : traceback) {
+    if (const Lines parts = frame.groups(line); !parts.empty() && !line.contains("/lib/python"))
+      paths.insert(parts[2]);
+  }
+  std::string source;
+  for (const std::string& path : paths) source += read_file ? read_file(path).value_or("") : "";
+  return source;
+}
+
+// Replaces each number in the description of a subtest by "N", unless it is a constant of `source`.
+// A constant may select a case, whereas other numbers vary between runs.
+std::string subtest_pattern(const std::string& description, const std::string& source) {
+  std::string pattern;
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  const auto are_alike = [&](char left, char right) { return is_digit(left) == is_digit(right); };
+  for (const auto& chunk : description | std::views::chunk_by(are_alike)) {
+    const std::string text(std::from_range, chunk);
+    pattern += is_digit(text.front()) && !has_word(source, text) ? "N" : text;
+  }
+  return pattern;
 }
 
 // Returns how many characters of the name and the suite of `test` the heading has, or 0 if it lacks
@@ -96,37 +126,47 @@ std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
 
 // Returns the distinct sites in the `sections` of one test, which has several after soft
 // assertions, subtests or a failed tear-down. An empty site stands for any other exception.
-Lines assertion_sites(const std::string& name, const std::vector<Lines>& sections) {
+Lines assertion_sites(const ReportedTest& test, const std::vector<Lines>& sections,
+                      const FileReader& read_file) {
   static const LogPattern pytest_subtest("^_+ [^ []+(\\[[^]]*])? ([[(].*[])]) _+$"),
       full_heading("^_|^ FAIL "), rule("^-----"),
       exception("^E  |^[A-Za-z_.]*(Error|Exception)(:|$)");
   Lines sites;
   for (const Lines& section : sections) {
-    std::string site = assertion_site(section);
+    std::string site = with_row(assertion_site(section), section, read_file);
     const Lines parts = pytest_subtest.groups(section.front());
-    if (!parts.empty() && !name.ends_with(parts[2]))
-      site = with_subtest(site, subtest_pattern(parts[2]));
+    const std::string subtest =
+        !parts.empty() && !test.name.ends_with(parts[2]) ? parts[2] : test.subtest;
+    if (!subtest.empty())
+      site = with_subtest(site, subtest_pattern(subtest, source_of(section, read_file)));
     const bool is_error = (section.front().starts_with("ERROR: ") && has_match(section, rule)) ||
                           (full_heading.match(section.front()) && has_match(section, exception));
     if ((!site.empty() || is_error) && !std::ranges::contains(sites, site)) sites.push_back(site);
   }
-  return sites.empty() ? Lines{""} : sites;
+  return sites.empty() ? Lines{subtest_pattern(test.subtest, "")} : sites;
 }
 
-// Returns the sites of the failed `test`, and then those of the assertions in its hooks. Any other
-// error of a hook usually comes from a clean-up after the failure.
+// Returns the sites of the failed `test`, and then those of the failures of its hooks. An error
+// other than an assertion has a site only if the test has one, because an outage may cause both.
 Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& test) {
   Lines sites, hooks;
   for (const RunnerEvent& event : events) {
     if (!event.concerns(test.name, test.suite)) continue;
     if (event.kind == RunnerEvent::Kind::hook_stack) {
-      hooks.push_back(assertion_site(split_at(event.origin, '\n')));
+      hooks.push_back(event.origin);
     } else if (test.site.empty() && !std::ranges::contains(sites, event.origin)) {
       sites.push_back(event.origin);
     }
   }
   if (sites.empty()) sites.push_back(test.site);
-  for (const std::string& site : hooks) {
+  for (const std::string& stack : hooks) {
+    const Lines lines = split_at(stack, '\n');
+    std::string site = assertion_site(lines);
+    if (site.empty() && !sites.front().empty()) {
+      static const AssertionFormat any_error{LogPattern(""), LogPattern(kStackFrame), true};
+      site = first_own_site(any_error, lines | std::views::drop(1));
+      if (site.empty()) site = "hook";  // The stack of a promise or a callback may have no frame.
+    }
     if (!site.empty() && !std::ranges::contains(sites, site)) sites.push_back(site);
   }
   return sites;
@@ -134,12 +174,22 @@ Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& te
 
 }  // namespace
 
-std::string subtest_pattern(const std::string& description) {
-  static const LogPattern number("[0-9]+");
-  return number.replace_all(description, "N");
+std::string with_row(const std::string& site, const Lines& traceback, const FileReader& read_file) {
+  static const LogPattern statement("^[ >]+assert .*, f[\"']\\{[A-Za-z_.]+(!r)?}: "),
+      message("^(E +)?AssertionError: ([^:]+): ");
+  const auto last = std::ranges::find_last_if(
+      traceback, [](const std::string& line) { return !!message.match(line); });
+  constexpr std::ptrdiff_t kDistanceMax = 2;  // A line may underline the statement.
+  const Lines before(last.begin() - std::min(last.begin() - traceback.begin(), kDistanceMax),
+                     last.begin());
+  if (site.empty() || last.empty() || !has_match(before, statement)) return site;
+  const std::string row = message.groups(last.front())[2], source = source_of(traceback, read_file);
+  const bool is_constant = source.contains('"' + row + '"') || source.contains('\'' + row + '\'');
+  return is_constant ? with_subtest(site, '[' + row + ']') : site;
 }
 
-void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
+void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed,
+                       const FileReader& read_file) {
   if (failed.empty()) return;
   static const LogPattern heading(
       "^_+ .*[a-z].* _+$|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL ) |^  [0-9]+\\) ");
@@ -162,8 +212,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
         (current == nullptr && line.starts_with("   ") && line.ends_with(':'))) {
       // Tests with the same name have their sections in the order of `failed`.
       current = &*std::ranges::max_element(failed, {}, [&](const ReportedTest& test) {
-        const bool has_subtest =
-            !test.subtest.empty() && subtest_pattern(line).ends_with(test.subtest);
+        const bool has_subtest = !test.subtest.empty() && line.ends_with(test.subtest);
         return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
       });
       if (resemblance(line, *current) == 0 || todo.match(line)) current = nullptr;
@@ -176,11 +225,14 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   for (const ReportedTest& test : failed) {
     const Lines sites = !test.site.empty() ? Lines{test.site}
                         : test.details.empty()
-                            ? assertion_sites(test.name, sections[&test])
+                            ? assertion_sites(test, sections[&test], read_file)
                             : Lines{assertion_site(split_at(test.details, '\n'))};
     for (const std::string& site : sites) {
-      located.push_back(test);
-      located.back().site = with_subtest(site, test.subtest);
+      const auto is_same = [&](const ReportedTest& each) {
+        return has_test({each}, test) && each.site == site;
+      };
+      if (test.subtest.empty() || std::ranges::none_of(located, is_same))
+        located.emplace_back(test).site = site;
     }
   }
   failed = std::move(located);

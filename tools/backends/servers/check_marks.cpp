@@ -101,7 +101,8 @@ std::vector<CheckMark> failed_marks(std::string_view output) {
 }
 
 std::optional<std::string> unrepeated_failure(std::string_view output) {
-  static const LogPattern emphatic("(✗|✘|✖|✕|❌).*FAIL"),
+  static const LogPattern symbol("✗|✘|✖|✕|❌"),
+      emphatic("FAIL|[Ee]xpected.* (got|but|actual)|[Gg]ot .* (expected|want)|[Ww]ant.* got"),
       harmless(
           "[ (](expected\\)?$|optional|waiting|retrying|will retry|trying again)|fail[a-z ]*[:=] "
           "*0$"),
@@ -109,13 +110,15 @@ std::optional<std::string> unrepeated_failure(std::string_view output) {
       recovery(
           "✅|✔|✓|(^ *|[.:[] *| is( now)? )(ok|pass(ed)?|up|ready|healthy)($|[]!.:\r]| +\\()|^ "
           "*(ok|pass(ed)?) | (succeeded|recovered|passed)");
-  if (!output.contains("FAIL")) return std::nullopt;
+  if (!symbol.match(std::string(output))) return std::nullopt;
+  const bool is_counted = counted_failures(split_at(output, '\n')) > 0;
   for (const CheckMark& mark : failed_marks(output)) {
-    if (!emphatic.match(mark.line) || is_failed_check(mark.line) ||
+    if (!symbol.match(mark.line) || !(is_counted || emphatic.match(mark.line)) ||
+        is_failed_check(mark.line) || (reports_success(mark.line) && !mark.line.contains("FAIL")) ||
         harmless.match(lower_case(mark.line)))
       continue;
     const auto repeats = [name = result.replace_all(mark.name, "")](const std::string& line) {
-      return recovery.match(lower_case(without_colors(line))) && !emphatic.match(line) &&
+      return recovery.match(lower_case(without_colors(line))) && !symbol.match(line) &&
              check_name(line).contains(name);
     };
     if (std::ranges::none_of(split_at(output.substr(output.rfind(mark.line)), '\n'), repeats))

@@ -22,8 +22,8 @@ struct CheckMark {
 /// less certain form than the others.
 std::vector<CheckMark> failed_marks(std::string_view output);
 
-/// Returns the name of a check that `output` marks with both a symbol and the word "FAIL", and does
-/// not report as passed later.
+/// Returns the name of a check that `output` marks with a symbol, and does not report as passed
+/// later. Its line must also have the word "FAIL" or a wrong value, or a summary must count it.
 std::optional<std::string> unrepeated_failure(std::string_view output);
 
 /// Returns true for a line such as "ERROR: API tests failed", which may follow any failed check.

@@ -2,6 +2,9 @@
 
 #include <filesystem>
 
+#include "tools/backends/supervisor/shell_utilities.hpp"
+#include "tools/core/support/text.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -35,6 +38,7 @@ void CommandPrograms::on_program_start(const sim::process::ExecutedProgram& prog
   entry.program = program;
   entry.paths_read.clear();
   entry.source.reset();
+  entry.script.reset();
   if (first_process_ == 0) first_process_ = process;
 }
 
@@ -42,6 +46,27 @@ void CommandPrograms::on_file_read(const std::string& path, int process) {
   const auto entry = running_.find(process);
   if (entry != running_.end() && entry->second.paths_read.insert(path).second)
     entry->second.source.reset();
+}
+
+// Bash requires the whole file in one read for `source`, so only the operand of a shell is served.
+bool CommandPrograms::serves_script(const std::string& path, int descriptor, int process) {
+  static const LogPattern operand(
+      "^[^ ]+( [-+][a-bd-z]*o [a-z]+| [-+][a-bd-zA-Z]+| --[a-z]*)* ([^-+ ][^ ]*)");
+  if (!running_.contains(process)) return false;
+  Process& own = running_.at(process);
+  if (!own.script && is_shell(own.program.name)) {
+    own.script = {.path = path, .descriptor = descriptor};
+    const std::vector<std::string> parts = operand.groups(joined(own.program.arguments, " "));
+    if (!parts.empty() && !is_installed_file(path) &&
+        std::filesystem::path(parts[2]).filename() == std::filesystem::path(path).filename())
+      own.script->load(read_file_(path).value_or(""));
+  }
+  return own.script && !own.script->text.empty() && own.script->path == path &&
+         own.script->descriptor == descriptor;
+}
+
+std::string_view CommandPrograms::read_script(std::size_t offset, std::size_t size, int process) {
+  return running_.at(process).script->read(offset, size);
 }
 
 const CommandPrograms::Process* CommandPrograms::find(int process) const {

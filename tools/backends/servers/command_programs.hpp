@@ -28,6 +28,8 @@ class CommandPrograms {
     int parent = 0;                                   ///< The owner_of() its parent.
     std::set<std::string> paths_read = {};            ///< By `program`.
     mutable std::optional<ScriptSource> source = {};  ///< The cache of source_of().
+    /// Set at a shell's first read of its script. The text is empty unless it is served in parts.
+    std::optional<ServedScript> script = {};
   };
 
   /// `find_process` describes a running process of the node, or returns a default value.
@@ -38,6 +40,8 @@ class CommandPrograms {
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_file_read(const std::string& path, int process);
+  bool serves_script(const std::string& path, int descriptor, int process);
+  std::string_view read_script(std::size_t offset, std::size_t size, int process);
   void on_child_exit(const sim::process::ChildExit& child) { running_.erase(child.id); }
 
   /// Returns null unless `process` is running and has begun a program.

@@ -109,6 +109,7 @@ class DeploymentProperties final : public PropertyRecorder {
     assertions_.add_warnings(warnings);
     phases_.notify(&DeploymentPhase::add_warnings, warnings);
     if (twin_) twin_->add_warnings(warnings);
+    if (state_->guarded_assertions()) state_->guarded_assertions()->add_warnings(warnings);
     warn_of_unused_setup(warnings);
     if (missing_contact_) warnings.push_back({kTestCaveatCode, *missing_contact_});
     if (!unused_groups_.empty() && !world_.failure() &&

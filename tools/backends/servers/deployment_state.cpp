@@ -135,6 +135,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
     failures_.guarded = scenario.guards->breaks;
     failures_.guarded_site = scenario.guards->site;
     failures_.guarded_test = scenario.guards->test;
+    assertions_.emplace(*scenario.guards);
   }
   required_evidence_ = scenario.evidence;
   run_time_ = scenario.run_time;
@@ -252,6 +253,7 @@ sim::process::JobId DeploymentState::start(sim::Node& node, Command command,
                                            Supervisor* supervisor) {
   std::string problem;
   try {
+    if (assertions_) assertions_->observe(host(node), command);
     if (supervisor != nullptr) return supervisor->launch(host(node), std::move(command));
     return host(node).start(std::move(command));
   } catch (const std::system_error& error) {

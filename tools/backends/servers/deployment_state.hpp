@@ -14,6 +14,7 @@
 
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/backends/servers/client_contacts.hpp"
+#include "tools/backends/servers/guarded_assertions.hpp"
 #include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/servers/phase.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
@@ -62,6 +63,8 @@ class DeploymentState final : public DeploymentControl {
   const RequiredEvidence& required_evidence() const override { return required_evidence_; }
   sim::Duration run_time() const override { return run_time_; }
   std::optional<GuardedTest>& guarded_test() override { return guarded_test_; }
+  /// Returns nothing unless the scenario is a regression.
+  const std::optional<GuardedAssertions>& guarded_assertions() const { return assertions_; }
   ControlFacts& control_facts() override { return control_facts_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
@@ -195,6 +198,7 @@ class DeploymentState final : public DeploymentControl {
   ExpectedFailures failures_;
   std::optional<GuardedTest> guarded_test_;
   ControlFacts control_facts_;
+  std::optional<GuardedAssertions> assertions_;
 };
 
 }  // namespace ordeal::tools

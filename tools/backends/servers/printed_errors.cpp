@@ -169,7 +169,9 @@ bool ends_with_failed_assertion(std::string_view output) {
 bool has_failed_thread(std::string_view output, bool with_processes) {
   static const LogPattern exception("^ *[A-Za-z_.]+(Error|Exception)(:|$)"),
       chain("^ *(During handling of|The above exception was)");
-  static const LogPattern thread("Exception in thread .*:$"), process("^Process [^ ]+:$");
+  static const LogPattern thread(
+      "Exception in (thread .*:$|callback )|(Task|Future) exception was never retrieved$"),
+      process("^Process [^ ]+:$");
   if (!output.contains("AssertionError")) return false;
   const Lines lines = split_at(output, '\n');
   bool is_in_report = false;

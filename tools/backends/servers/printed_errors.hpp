@@ -20,9 +20,9 @@ using LinePredicate = std::function<bool(const std::string& line)>;
 std::vector<ExitCause> printed_errors(sim::process::ExitStatus status, std::string_view output,
                                       const LinePredicate& is_recorded);
 
-/// Returns true if a thread of Python has ended with a failed assertion, which does not fail its
-/// process.
-/// If `with_processes` is set, the same holds for a process of `multiprocessing`.
+/// Returns true if a thread or an asyncio task of Python has ended with a failed assertion, which
+/// does not fail its process. If `with_processes` is set, the same holds for a process of
+/// `multiprocessing`.
 bool has_failed_thread(std::string_view output, bool with_processes);
 
 /// Returns true if `output` ends with the traceback of a failed assertion in Python, Node.js or

@@ -1,5 +1,7 @@
 #include "tools/backends/servers/program_files.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <climits>
 #include <functional>
@@ -16,6 +18,8 @@
 
 namespace ordeal::tools {
 namespace {
+
+constexpr const char* kModesName = "file modes";
 
 // Receives a command line, and the PATH that the scenario sets for it or else an empty string.
 using CommandLineVisitor = std::function<void(Arguments& line, const std::string& path)>;
@@ -124,6 +128,20 @@ std::set<std::string> paths_used_in(const std::function<void()>& run,
   return paths;
 }
 
+// Hashes the names of the executable files among `paths`, and of all those of a project. Git
+// records no other permission.
+std::uint64_t hash_modes(const std::filesystem::path& root, std::set<std::string> paths,
+                         bool is_project) {
+  for (const auto& path : is_project ? project_entries(root, DotFolders::skip) : PathList())
+    paths.insert("./" + path.lexically_relative(root).string());
+  std::uint64_t hash = 0;
+  for (const std::string& path : paths) {
+    if (is_host_file(root / path) && ::access((root / path).c_str(), X_OK) == 0)
+      hash = sim::fold(hash, sim::hash_bytes(path));
+  }
+  return hash;
+}
+
 void relocate_path(std::string& path, const std::filesystem::path& folder) {
   if (path.starts_with('.')) path = relative_path(path, folder);
 }
@@ -193,6 +211,8 @@ BinaryHashes hash_files_of_run(const Deployment& deployment, const std::function
     if (name.starts_with("./")) paths.insert(name);
   }
   BinaryHashes hashes = hash_program_files(deployment);
+  if (!folder.empty() && (earlier.empty() || earlier.contains(kModesName)))
+    hashes[kModesName] = sim::digest_text(hash_modes(root, paths, !deployment.project.empty()));
   for (const std::string& path : paths) {
     if (!is_host_file(root / path)) continue;
     const std::string hash = sim::digest_text(fold_file(0, root / path));

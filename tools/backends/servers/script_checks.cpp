@@ -13,6 +13,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr const char* kLineStep = "check ";
+constexpr std::string_view kReadStep = "read ";
 
 // The other utilities prepare a check, or clean up after it.
 bool may_perform_check(const std::string& name) {
@@ -98,6 +99,18 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
   const std::string text = programs_.source_of(script).text();
   if (entry->second.empty() && has_success_message(text))
     line_steps_[entry->first] = line_step(line);
+  static const LogPattern file("^[(\"']?(\\./)?([-A-Za-z0-9_/]+\\.[A-Za-z]+)[)\"':,]*$");
+  for (const std::string& word : split_at(line, ' ')) {
+    if (const auto parts = file.groups(word); !parts.empty() && has_read(parts[2]))
+      entry->second.push_back(std::string(kReadStep) + parts[2]);
+  }
+}
+
+// A file that the command has created is no input.
+bool ScriptChecks::has_read(const std::string& file) const {
+  return std::ranges::any_of(files_read_, [&](const std::string& path) {
+    return path.ends_with('/' + file) && !files_created_.contains(path);
+  });
 }
 
 // Another failure may end the script before a check that runs no program. Its line then shows that
@@ -110,6 +123,7 @@ std::optional<std::vector<std::string>> ScriptChecks::steps_of(const std::string
 }
 
 bool ScriptChecks::has_run(const std::string& step) const {
+  if (step.starts_with(kReadStep) && has_read(step.substr(kReadStep.size()))) return true;
   return steps_.contains(step) || passed_lines_.contains(step) ||
          (failed_.empty() && step.starts_with(kLineStep));
 }

@@ -22,12 +22,15 @@ class ScriptChecks {
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_program_start(const sim::process::ExecutedProgram& program, int process);
+  void on_file_read(const std::string& path, int) { files_read_.insert(path); }
+  void on_file_created(const std::string& path, int) { files_created_.insert(path); }
   void on_output(std::string_view bytes, int process, bool is_visible);
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns the step_name() of the script of the `FAIL:` line with this `cause`, and of the
   /// program whose result it reports. If both are missing, it may return "check NAME", which stands
-  /// for any line with a result of that check. Returns nothing if there has been no such line.
+  /// for any line with a result of that check. "read FILE" stands for an input that the line names.
+  /// Returns nothing if there has been no such line.
   std::optional<std::vector<std::string>> steps_of(const std::string& cause) const;
   /// Returns true if this result of steps_of(), from another run, has occurred.
   bool has_run(const std::string& step) const;
@@ -59,12 +62,13 @@ class ScriptChecks {
 
   std::vector<std::string> skips_if(const NamePredicate& fits) const;
   std::string checking_step(int id, const std::string& line);
+  bool has_read(const std::string& file) const;
   void read_lines(std::string_view bytes, int writer);
   void add_failed_check(const std::string& line, int writer);
 
   const CommandPrograms& programs_;
   std::map<int, Process> running_;
-  std::set<std::string> steps_, passed_lines_;
+  std::set<std::string> steps_, passed_lines_, files_read_, files_created_;
   std::map<std::string, std::vector<std::string>> failed_;
   std::map<std::string, std::string> line_steps_;  // By cause, for the checks without programs.
   std::vector<Skip> skips_;

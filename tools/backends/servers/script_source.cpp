@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tools/backends/servers/python_statements.hpp"
+#include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -188,6 +189,12 @@ void ScriptSource::add_statement(std::string text, std::string connector, const 
     --open_subshells_;
     --depth_;
   }
+}
+
+std::vector<std::string> ScriptSource::command_of(const std::string& program) const {
+  const auto call = std::ranges::find(statements_, program,
+                                      [](const Statement& each) { return first_word(each.text); });
+  return call != statements_.end() ? split_at(call->text, ' ') : std::vector<std::string>();
 }
 
 bool ScriptSource::has_pipefail() const {

@@ -10,6 +10,7 @@
 #include "sim/process/command.hpp"
 #include "tools/backends/servers/control_facts.hpp"
 #include "tools/backends/servers/python_statements.hpp"
+#include "tools/backends/servers/silent_checks.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
@@ -20,6 +21,10 @@ std::string step_name(const sim::process::ExecutedProgram& program);
 /// Likewise, with the last word of the path of a URL, which step_name() omits if that has a port,
 /// or with the field that `jq` reads.
 std::string request_name(const sim::process::ExecutedProgram& program);
+
+/// Returns true if the command `text` gives the program of `step` a constant argument that `step`
+/// does not have.
+bool has_other_argument(const std::string& text, const sim::process::ExecutedProgram& step);
 
 struct RecordCount {
   std::size_t records = 0, calls = 0;
@@ -35,6 +40,8 @@ class ScriptSource {
 
   const std::string& text() const { return text_; }
 
+  /// Returns the words of the first statement that begins with `program`, or nothing.
+  std::vector<std::string> command_of(const std::string& program) const;
   /// Returns true if the exit status of `step` decides whether the script runs it again.
   bool may_retry(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script never reads the exit status of `step`, as in `step || true`. It may
@@ -49,6 +56,9 @@ class ScriptSource {
   /// its status nor stops at its failure. A later step, or a later round of a loop, replaces the
   /// status.
   bool overlooks_failure_of(const sim::process::ExecutedProgram& step) const;
+  /// Returns true if the output of `step` only goes through a program such as `tee`, and no other
+  /// statement examines its copy.
+  bool only_logs_output_of(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the script waits for its background jobs, but only by a `wait` without
   /// operands, which always succeeds.
   bool discards_status_of_jobs() const;
@@ -89,6 +99,11 @@ class ScriptSource {
   /// as `[ $total = 9 ] || status=1`. The script has ended with the exit `code`, after an `output`
   /// with `FAIL:` lines.
   std::optional<std::string> silent_check(int code, const std::string& output) const;
+  /// Returns the offsets in the last file at which a line ends a top-level command. Returns nothing
+  /// unless the script has several checks that fail without a message, or may source some.
+  std::vector<std::size_t> command_ends() const;
+  /// Returns the checks without a message that may have caused `exit`.
+  SilentChecks silent_checks(const ScriptExit& exit) const;
   /// Returns true if the script runs `step` only on its way to a `FAIL:` line.
   bool runs_only_after_failure(const sim::process::ExecutedProgram& step) const;
   /// Returns true if the `output` of the script has a message after which it records a failure,
@@ -102,6 +117,7 @@ class ScriptSource {
  private:
   class Forcing;
   class Recovery;
+  class SilentCheckSearch;
 
   // A file, or an argument if `path` is empty.
   struct Part {

@@ -289,6 +289,21 @@ bool ScriptSource::overlooks_failure_of(const ExecutedProgram& step) const {
          });
 }
 
+bool ScriptSource::only_logs_output_of(const ExecutedProgram& step) const {
+  static const LogPattern logger(
+      "\\|&? *(tee( +-a)? +\"?([^ |\"]+)\"?|(cat|sed|tail|ts)( [^|>]*)?)$"),
+      shows("^(cat|cp|echo|mv|rm|tail) [^|]*$|^: *>");
+  return std::ranges::all_of(calls_of_test_program(step), [this](std::size_t call) {
+    const std::vector<std::string> parts = logger.groups(statements_[call].text);
+    const auto examines_copy = [&](const Statement& each) {
+      return each.text.contains(parts[3]) && !shows.match(each.text) && !logger.match(each.text);
+    };
+    return !parts.empty() &&
+           (parts[3].empty() ||
+            std::ranges::none_of(std::span(statements_).subspan(call), examines_copy));
+  });
+}
+
 bool ScriptSource::discards_status_of_jobs() const {
   static const LogPattern all_jobs("^wait( +[0-9&]?>.*)?$"), one_job("^wait +[^0-9&> ]");
   static const LogPattern subshell("\\)\"?$");

@@ -11,10 +11,7 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
-namespace {
 
-// Returns true if the command `text` gives the program of `step` a constant argument that `step`
-// does not have.
 bool has_other_argument(const std::string& text, const sim::process::ExecutedProgram& step) {
   static const LogPattern variable("\"[^\"]*[$`][^\"]*\"|\\$\\([^)]*\\)|<\\([^)]*\\)"),
       redirection("[0-9&]?[<>]+&? *[^ ]+"), quote("[\"']"), constant("^[-A-Za-z0-9_./:=]+$");
@@ -26,8 +23,6 @@ bool has_other_argument(const std::string& text, const sim::process::ExecutedPro
       split_at(quote.replace_all(own.substr(0, own.find_first_of("|)")), ""), ' '),
       [&](const std::string& word) { return constant.match(word) && !command.contains(word); });
 }
-
-}  // namespace
 
 RecordCount ScriptSource::count_records_of(const sim::process::ExecutedProgram& step) const {
   static const LogPattern jump("^(exit|return|break|continue)( |$)"), capture("=\"?(\\$\\(|`)");

@@ -176,6 +176,8 @@ class ServerBackend final : public NodeBackend {
 
   void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
     result.cluster.guarded_test = DeploymentState::of(cluster)->guarded_test();
+    if (const auto& assertions = DeploymentState::of(cluster)->guarded_assertions())
+      result.cluster.failed_assertions = assertions->failed();
     result.cluster.control_facts =
         std::make_shared<ControlFacts>(DeploymentState::of(cluster)->control_facts());
     for (const auto& [id, node] : DeploymentState::of(cluster)->supervision().nodes) {

@@ -4,6 +4,7 @@
 #include <csignal>
 
 #include "tools/backends/servers/printed_errors.hpp"
+#include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -18,6 +19,15 @@ void append_tail(std::string& text, std::string_view bytes) {
   constexpr std::size_t kTailBytes = 64 << 10;
   if (text.size() > 2 * kTailBytes) text.erase(0, text.size() - kTailBytes);
   text += bytes;
+}
+
+// Returns true if `program` starts a test runner.
+bool runs_tests(const sim::process::ExecutedProgram& program) {
+  static const LogPattern command(
+      "^([^ ]*/)?((npx |python[0-9.]* -m |bundle exec "
+      ")?(py\\.?test|unittest|jest|mocha|vitest|rspec|"
+      "prove|ctest|bats|tox)|(npm|yarn|pnpm|go|cargo|mvn|gradle|make|rake)( run)? test)( |$)");
+  return runner_of_command(program) != nullptr || command.match(joined(program.arguments, " "));
 }
 
 }  // namespace
@@ -128,6 +138,7 @@ void StepFailures::on_output(std::string_view bytes, int process, bool is_visibl
     if (is_visible && writer.latest.contains(cause) && step.announcement.suffix.empty())
       step.announcement = exit_cause(ExitStatus{1}, bytes, {}, true);
   }
+  note_message(bytes, programs_.owner_of(process));
   if (!bytes.contains("FAIL")) return;
   for (const std::string& line : split_at(bytes, '\n')) {
     if (is_failed_check(line)) note_check(line, programs_.owner_of(process));
@@ -153,7 +164,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
       steps.emplace(*cause, step_named(*cause, child.status, step.output));
   } else if (child.status.signal == 0) {
     note_exit(child, step, script);
-    note_outcome(child, script);
+    note_outcome(child, step, script);
     note_sites(child, step, script);
   }
   if (child.program.ignores_interrupt) return steps;
@@ -171,6 +182,29 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   // If `make` ignores a crash and its other failures are known, it succeeds.
   parent.has_recorded_failure |= is_make(child.program.name) || is_make(caller);
   return steps;
+}
+
+// Neither a program that a shell cannot find, nor `console.assert()` or `doctest.testmod()`, gives
+// an exit status.
+void StepFailures::note_message(std::string_view message, int id) {
+  static const LogPattern missing(
+      "(^|: )([^ :]+): ((command )?not found|No such file or directory)\n?$");
+  const CommandPrograms::Process* writer = programs_.find(id);
+  if (writer == nullptr) return;
+  const auto lose = [&](const std::string& cause) {
+    running_[id].lost.emplace(cause, step_named(cause, ExitStatus{1}, ""));
+  };
+  const std::string& name = writer->program.name;
+  if ((name.starts_with("node") && message.starts_with("Assertion failed")) ||
+      (name.starts_with("python") && message.contains("***Test Failed***")))
+    lose("failed assertion of " + step_name(writer->program));
+  const auto parts = missing.groups(is_shell(name) ? std::string(message) : "");
+  if (parts.empty()) return;
+  const ScriptSource& source = programs_.source_of(*writer);
+  const sim::process::ExecutedProgram step{parts[2], source.command_of(parts[2])};
+  if (!step.arguments.empty() && (is_test_step(step) || runs_tests(step)) &&
+      source.overlooks_failure_of(step))
+    lose("exit 127 of " + step_name({step.name, {step.name}}));
 }
 
 // Make passes a line to a shell if it has several commands.
@@ -249,7 +283,11 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
     failed_tests_.insert(name);
   if (step.has_failed_check) return;
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
-  if (is_test && !step.has_redirected_output && source.overlooks_failure_of(called))
+  static const LogPattern unloadable("(ModuleNotFound|Import|Syntax)Error|Cannot find module");
+  const bool is_check = is_test || runs_tests(called) || ends_with_failed_assertion(step.output) ||
+                        (step.has_redirected_output && unloadable.match(step.output));
+  if (is_check && (!step.has_redirected_output || source.only_logs_output_of(called)) &&
+      source.overlooks_failure_of(called))
     parent.lost.emplace(cause, step_named(cause, child.status, ""));
   const auto [records, calls, has_other_effect] = source.count_records_of(called);
   if (records == 0 || (compares(called) && records < calls) ||

@@ -41,8 +41,9 @@ struct ExitSites {
   std::vector<CheckMark> marks;               ///< Except those about `steps`.
   std::set<std::string> programs;  ///< The request_name() of each step with one of these sites.
   /// If the script stops at its first failure: the name of its last step, or "after" and that name
-  /// if the step has succeeded.
+  /// if the step has succeeded. SilentChecks::failed follows it.
   std::string last_step;
+  std::vector<std::string> suspects = {};  ///< See SilentChecks.
 };
 
 /// Observes the processes of one test command. A step is left out if a `FAIL:` line names its
@@ -61,8 +62,8 @@ class StepFailures {
 
   /// Returns true if a step has crashed with this cause, and its script has not expected that.
   bool contains(const std::string& cause) const { return all_.contains(cause); }
-  /// Returns the crashes, and the failures of steps that are named like tests, whose script never
-  /// tests their status. REQUIRES: the command has succeeded.
+  /// Returns the crashes, the failed assertions, and the failures of runners and of steps that are
+  /// named like tests, whose script never tests their status. REQUIRES: the command has succeeded.
   FailedSteps lost() const;
   /// Returns the steps that are named like tests, and have failed in their last run although their
   /// script does not test their status.
@@ -70,6 +71,12 @@ class StepFailures {
   /// Returns true if the last run of a filter at this site has failed, or that of every step there;
   /// see ExitSites.
   bool has_failed_at(const std::string& site) const;
+  /// Returns true if the last run of a step has ended with this cause, at a location in its source.
+  bool has_failed_with(const std::string& cause) const;
+  /// Returns true if `output` ends with that of a step whose script requires it to fail.
+  bool ends_with_expected_failure(std::string_view output) const {
+    return !expected_output_.empty() && output.ends_with(expected_output_);
+  }
   /// Returns the steps because of which the command has ended with `status`.
   FailedSteps fatal(sim::process::ExitStatus status) const;
   /// Returns the line of a recipe that has failed last.
@@ -77,8 +84,8 @@ class StepFailures {
   /// Sets the site of each target in `causes` to the name of the line at which make has reported
   /// it.
   void locate_targets(std::vector<ExitCause>& causes) const;
-  /// REQUIRES: the command has failed.
-  ExitSites exit_sites() const;
+  /// Locates a silent check only if the exit `code` is given. REQUIRES: the command has failed.
+  ExitSites exit_sites(std::optional<int> code = {}) const;
   /// Returns the heading and the step before each `FAIL:` line with this cause, if that does not
   /// name its check. Returns no sites for any other line.
   std::set<std::string> sites_of_check(const std::string& cause) const;
@@ -89,11 +96,14 @@ class StepFailures {
   struct Outcome {
     bool has_passed = false;  // In the last run.
     bool is_filter = false;   // It compares the output of the step before it.
+    std::string cause = {};   // Empty unless its output shows where it has failed.
   };
 
   struct RecentStep {
     sim::process::ExecutedProgram program;
     std::string site;  // See ExitSites::last_step.
+    std::vector<std::string> suspects = {};
+    bool has_ended_script = false;
   };
 
   struct Process {
@@ -107,6 +117,7 @@ class StepFailures {
     // The sites of the other failed children, by their arguments, until they succeed.
     std::map<std::vector<std::string>, ExitSites> inherited;
     std::vector<RecentStep> recent_steps;
+    std::vector<sim::process::ExecutedProgram> failed_filters;  // See ScriptExit.
     std::string heading;
     std::size_t heading_end = 0;  // The part of `output` before it has been searched for headings.
     std::set<std::string> announcements;  // The lines after `recorded` steps.
@@ -127,16 +138,19 @@ class StepFailures {
   FailedSteps fatal(const Process& process, int id, sim::process::ExitStatus status) const;
   std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,
                                         int script);
+  void note_message(std::string_view message, int id);
   void note_failure(const sim::process::ChildExit& child, const Process& step, int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
   static std::string site_after(const sim::process::ExecutedProgram& step) {
     return "after " + request_name(step);
   }
-  void note_outcome(const sim::process::ChildExit& child, int script);
+  void note_outcome(const sim::process::ChildExit& child, const Process& step, int script);
   void note_sites(const sim::process::ChildExit& child, const Process& step, int script);
   void note_check(const std::string& line, int id);
   const RecentStep* last_step(const Process& process, int id) const;
-  ExitSites sites_of(const Process& process, int id) const;
+  ExitSites sites_of(const Process& process, int id, std::optional<int> code) const;
+  SilentChecks silent_checks(const Process& process, int id, int code,
+                             const RecentStep* last) const;
 
   const CommandPrograms& programs_;
   std::map<int, Process> running_;  // By CommandPrograms::owner_of().
@@ -145,6 +159,7 @@ class StepFailures {
   // By site, and then by the arguments of the step.
   std::map<std::string, std::map<std::vector<std::string>, Outcome>> outcomes_;
   std::map<std::string, std::set<std::string>> check_sites_;  // By cause.
+  std::string expected_output_;                               // See ends_with_expected_failure().
   RecipeLine last_line_;
   std::multimap<std::string, std::string> target_lines_;  // By the cause, without its folder.
 };

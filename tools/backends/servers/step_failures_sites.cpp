@@ -5,11 +5,17 @@
 #include <ranges>
 #include <utility>
 
+#include "tools/backends/servers/script_source_patterns.hpp"
 #include "tools/backends/servers/step_failures.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+constexpr const char* kCheckSeparator = ", ";  // In ExitSites::last_step.
+
+}  // namespace
 
 void ExitSites::add(const ExitSites& other) {
   steps.insert_range(other.steps);
@@ -29,8 +35,20 @@ const StepFailures::RecentStep* StepFailures::last_step(const Process& process, 
   return step.empty() ? nullptr : &step.front();
 }
 
+SilentChecks StepFailures::silent_checks(const Process& process, int id, int code,
+                                         const RecentStep* last) const {
+  const CommandPrograms::Process& script = *programs_.find(id);
+  ScriptExit exit{.code = code,
+                  .failed_filters = process.failed_filters,
+                  .script = script.script ? &*script.script : nullptr};
+  if (last != nullptr) exit.last_step = last->program;
+  for (const RecentStep& each : process.recent_steps)
+    exit.step_programs.insert(first_word(step_name(each.program)));
+  return programs_.source_of(script).silent_checks(exit);
+}
+
 // The output of a script in a pipeline is not visible.
-ExitSites StepFailures::sites_of(const Process& process, int id) const {
+ExitSites StepFailures::sites_of(const Process& process, int id, std::optional<int> code) const {
   ExitSites sites{
       process.recorded,
       failed_marks(process.visible_output.empty() ? process.output : process.visible_output),
@@ -43,17 +61,25 @@ ExitSites StepFailures::sites_of(const Process& process, int id) const {
   // A script that marks its checks does so for such a step too, perhaps later.
   if (!sites.marks.empty())
     std::erase_if(sites.steps, [](const auto& each) { return !each.second.is_certain; });
-  const RecentStep* last = sites.programs.empty() ? last_step(process, id) : nullptr;
-  if (last != nullptr && programs_.source_of(*programs_.find(id)).stops_at_first_failure()) {
+  if (!sites.programs.empty()) return sites;
+  const bool stops = programs_.source_of(*programs_.find(id)).stops_at_first_failure();
+  const RecentStep* last = stops ? last_step(process, id) : nullptr;
+  if (last != nullptr) {
     sites.last_step = last->site;
+    sites.suspects = last->suspects;
     sites.programs.insert(request_name(last->program));
   }
+  if (!code || !sites.marks.empty() || (last != nullptr && last->has_ended_script)) return sites;
+  const auto [check, suspects] = silent_checks(process, id, *code, last);
+  if (!check.empty()) sites.last_step += (last != nullptr ? kCheckSeparator : "") + check;
+  sites.suspects = suspects;
   return sites;
 }
 
-ExitSites StepFailures::exit_sites() const {
+ExitSites StepFailures::exit_sites(std::optional<int> code) const {
   const int id = programs_.first_process();
-  return running_.contains(id) ? sites_of(running_.at(id), id) : ExitSites();
+  if (programs_.find(id) == nullptr) return {};
+  return sites_of(running_.contains(id) ? running_.at(id) : Process(), id, code);
 }
 
 std::set<std::string> StepFailures::sites_of_check(const std::string& cause) const {
@@ -61,11 +87,18 @@ std::set<std::string> StepFailures::sites_of_check(const std::string& cause) con
 }
 
 bool StepFailures::has_failed_at(const std::string& site) const {
-  if (!outcomes_.contains(site)) return false;
-  const auto outcomes = outcomes_.at(site) | std::views::values;
+  const std::string step = site.substr(0, site.find(kCheckSeparator));
+  if (!outcomes_.contains(step)) return false;
+  const auto outcomes = outcomes_.at(step) | std::views::values;
   return std::ranges::none_of(outcomes, &Outcome::has_passed) ||
          std::ranges::any_of(outcomes,
                              [](Outcome each) { return each.is_filter && !each.has_passed; });
+}
+
+bool StepFailures::has_failed_with(const std::string& cause) const {
+  return std::ranges::contains(
+      outcomes_ | std::views::values | std::views::join | std::views::values, cause,
+      &Outcome::cause);
 }
 
 // A `FAIL:` line stands for the step before it, and for those that it names.
@@ -81,16 +114,15 @@ void StepFailures::note_check(const std::string& line, int id) {
   const std::string cause = printed_failures(line).front().cause;
   if (!is_anonymous_check(cause) || id == 0) return;
   const sim::process::ExecutedProgram& program = programs_.find(id)->program;
-  const bool is_utility = is_shell_utility(program.name),
-             is_shell = is_utility && runs_scripts(program.name);
-  if (writer.has_failed_child_check || (is_utility && !is_shell)) return;  // It may be a copy.
+  if (writer.has_failed_child_check || (is_shell_utility(program.name) && !is_shell(program.name)))
+    return;  // It may be a copy.
   const std::size_t begin = writer.heading_end <= writer.output.size() ? writer.heading_end : 0;
   writer.heading_end = std::min(writer.output.find(line, begin), writer.output.size());
   if (std::string heading = last_heading(writer.output.substr(begin, writer.heading_end - begin));
       !heading.empty())
     writer.heading = std::move(heading);
   writer.heading_end = std::min(writer.heading_end + line.size(), writer.output.size());
-  const RecentStep* step = is_shell ? last_step(writer, id) : nullptr;
+  const RecentStep* step = is_shell(program.name) ? last_step(writer, id) : nullptr;
   std::vector<std::string> names = {writer.heading,
                                     step != nullptr ? request_name(step->program) : ""};
   std::erase(names, "");
@@ -98,13 +130,23 @@ void StepFailures::note_check(const std::string& line, int id) {
 }
 
 // A comparison has the site of the step before it too.
-void StepFailures::note_outcome(const sim::process::ChildExit& child, int script) {
+void StepFailures::note_outcome(const sim::process::ChildExit& child, const Process& step,
+                                int script) {
   const sim::process::ExecutedProgram& called = programs_.find(child.id)->first_program;
   const std::vector<RecentStep>& steps = running_[script].recent_steps;
   const bool has_passed = child.status.is_success();
-  if (!has_passed && programs_.source_of(*programs_.find(script)).expects_failure_of(called))
+  if (auto& filters = running_[script].failed_filters; compares(called)) {
+    std::erase_if(filters, [&](const auto& each) { return each.arguments == called.arguments; });
+    if (!has_passed) filters.push_back(called);
+  }
+  if (!has_passed && programs_.source_of(*programs_.find(script)).expects_failure_of(called)) {
+    expected_output_ = step.visible_output;
     return;
-  outcomes_[request_name(called)][called.arguments] = {has_passed};
+  }
+  const ExitCause exit = exit_cause(child.status, step.output);
+  outcomes_[request_name(called)][called.arguments] = {
+      .has_passed = has_passed,
+      .cause = exit.site.empty() || exit.suffix.empty() ? "" : exit.cause};
   if (!compares(called) || steps.empty()) return;
   const auto is_operand = [&](const std::filesystem::path& path) {
     return std::ranges::any_of(
@@ -142,9 +184,11 @@ void StepFailures::note_sites(const sim::process::ChildExit& child, const Proces
     return;
   const ScriptSource& source = programs_.source_of(caller);
   const bool ends = source.ends_at(called);
-  ExitSites sites = sites_of(step, child.id);
-  if (const auto own = std::ranges::find_last_if(parent.recent_steps, is_own); !own.empty())
-    own.front().site = sites.last_step.empty() ? name : sites.last_step;
+  ExitSites sites = sites_of(step, child.id, child.status.code);
+  if (const auto own = std::ranges::find_last_if(parent.recent_steps, is_own); !own.empty()) {
+    own.front() = {own.front().program, sites.last_step.empty() ? name : sites.last_step,
+                   sites.suspects, ends || source.exits_with(called)};
+  }
   parent.has_stopped |= ends;
   if (source.expects_failure_of(called) || (!ends && source.discards_status_of(called))) return;
   FailedStep failure = step_named(cause, child.status, step.output);

@@ -52,7 +52,8 @@ struct OutputPatterns {
       "^(=+ )?(no tests ran|[0-9]+ (skipped|deselected)).* in [0-9]|^ *Tests:? +[0-9]+ skipped|"
       "^s+ +\\[100%]$|tests? collected.* in [0-9]|"
       "\\[no test files]$|no tests to run]?$|^ok .*\\(cached\\)"};
-  LogPattern empty_summary{"^0 ((tests|checks) )?passed, 0 failed\\.?$"},
+  LogPattern empty_summary{
+      "^(Ran )?0 (tests|checks|((tests|checks) )?passed), 0 fail(ed|ures)\\.?$"},
       other_results{"[1-9][0-9]* (test|check)|PASS|✓"};
   LogPattern some_tests{
       "[1-9][0-9]* pass(ed|ing)|^.  PASSED  . [1-9]|"
@@ -186,7 +187,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
     if (has_cargo) add_failure(patterns.cargo_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
       failed.push_back(unittest_case(parts[2] + parts[3], parts[4]));
-      failed.back().subtest = subtest_pattern(parts[6]);
+      failed.back().subtest = parts[6];
     }
   }
   // pytest counts a test of unittest as passed if only its subtests have failed.
@@ -376,7 +377,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     output.failed.push_back(test);
     report.cases.push_back(test);
   }
-  locate_assertions(output.lines, output.failed);
+  locate_assertions(output.lines, output.failed, files.read);
   output.site_events.assign(files.site_events.begin(), files.site_events.end());
   add_reported_sites(output.site_events, output.failed);
   output.report_files = files.reports.size();

@@ -249,7 +249,9 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
   const bool has_headings = is_output_of_tape(lines);
   std::string heading;
   std::vector<IndentedCase> cases;
+  const std::string* block_end = lines.data();
   for (const std::string& line : lines) {
+    if (&line < block_end) continue;
     if (has_headings && line.starts_with("# ")) heading = number.replace_all(line.substr(2), "N");
     std::vector<std::string> parts = numbered.groups(line);
     const bool is_handwritten = parts.empty() && has_no_plan && line.contains("ok - ");
@@ -267,6 +269,11 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
     };
     if (line.starts_with("✖") && std::ranges::any_of(cases, is_same)) continue;
     const std::span block = yaml_block({&line + 1, lines.data() + lines.size()});
+    // A block that is cut short must not hide the results of a later run.
+    const auto is_indented = [&](const std::string& each) {
+      return each.find_first_not_of(' ') > parts[1].size();
+    };
+    if (!block.empty()) block_end = std::to_address(std::ranges::find_if_not(block, is_indented));
     const std::string details =
         has_headings ? joined(std::vector(block.begin(), block.end()), "\n") : "";
     add_indented({{name.empty() ? "test " + parts[3] : name, heading, result, details},

@@ -100,6 +100,7 @@ class TestRunner final : public DeploymentPhase {
     bool tests_exit_of_process = false;  // See tests_exit_code().
     bool is_truncated = false;           // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
+    std::set<std::string> fixtures = {};  // The contents of older reports that `cat` has copied.
     MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};

@@ -251,12 +251,14 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   if (!is_excused && has_failed_thread(execution.output, !execution.tests_exit_of_process)) {
     suspicions_.emplace(
         name +
-            " succeeded despite a failed assertion in a thread or a process; it must pass "
+            " succeeded despite a failed assertion in a thread, a task or a process; it must pass "
             "their exceptions on",
         kUnconfirmedFailureCode);
   }
   const bool has_runner = !output.cases.empty() || !execution.progress.test_events().empty();
-  if (!is_excused && !has_runner && ends_with_failed_assertion(execution.output)) {
+  if (!is_excused && !has_runner &&
+      !execution.failed_steps.ends_with_expected_failure(execution.output) &&
+      ends_with_failed_assertion(execution.output)) {
     suspicions_.emplace(name +
                             " succeeded, but its output ends with a failed assertion; it must "
                             "exit with an error after that",
@@ -298,6 +300,8 @@ void TestRunner::note_ignored_guarded_step(const Execution& execution, bool has_
       execution.failed_steps.has_failed_at(site))
     suspicions_.emplace(name + " succeeded although the guarded check still fails (" + site + ')',
                         kUnrunTestCode);
+  if (execution.failed_steps.has_failed_with(cause))
+    suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')', kUnrunTestCode);
   static const LogPattern unawaited("coroutine '([A-Za-z0-9_]+)' was never awaited");
   if (const auto function = unawaited.match(execution.output);
       function && has_word(cause, *function))

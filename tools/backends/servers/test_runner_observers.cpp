@@ -6,21 +6,13 @@
 #include "tools/backends/servers/runner_plugins.hpp"
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/test_runner.hpp"
+#include "tools/backends/supervisor/command_callbacks.hpp"
 #include "tools/backends/supervisor/shell_utilities.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-// Makes `callback`, which may be empty, call `first` before its present target.
-template <class... Values>
-void prepend(std::function<void(Values...)>& callback, auto first) {
-  callback = [first, next = std::move(callback)](Values... values) {
-    first(values...);
-    if (next) next(values...);
-  };
-}
 
 // Passes the callbacks of `command` to the member functions of `observer` that have their names.
 // `host` may be null.
@@ -218,8 +210,11 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   sim::process::Host* host = sim::process::Host::of(*test.node);
   observe(command, host, execution.passed_runners);
   observe(command, host, execution.retried_steps);
-  if (is_guarded(test) && control_.failures().guarded.subject.empty())
-    execution.checks.emplace(execution.programs);
+  if (is_guarded(test) && control_.failures().guarded.subject.empty()) {
+    ScriptChecks* checks = &execution.checks.emplace(execution.programs);
+    prepend(command.on_file_read, std::bind_front(&ScriptChecks::on_file_read, checks));
+    prepend(command.on_file_created, std::bind_front(&ScriptChecks::on_file_created, checks));
+  }
   prepend(command.on_program_start, [&execution](const auto& program, int process, int parent) {
     execution.programs.on_program_start(program, process, parent);
     if (execution.steps) ++execution.actions[step_name(program)];
@@ -228,6 +223,8 @@ void TestRunner::follow_scripts(Execution& execution, sim::process::Command& com
   });
   prepend(command.on_file_read,
           std::bind_front(&CommandPrograms::on_file_read, &execution.programs));
+  command.serves_script = std::bind_front(&CommandPrograms::serves_script, &execution.programs);
+  command.read_script = std::bind_front(&CommandPrograms::read_script, &execution.programs);
   const auto add_output = [&execution](bool is_visible, std::string_view bytes, int process) {
     execution.failed_steps.on_output(bytes, process, is_visible);
     execution.lost_checks.on_output(bytes, process, is_visible);

@@ -73,7 +73,12 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
     return std::ranges::any_of(
         events, [&](const RunnerEvent& each) { return each.test.name == test.name; });
   };
-  const TestFiles files{reports,
+  std::set<std::string> own_reports = reports;
+  std::erase_if(own_reports, [&](const std::string& path) {
+    return !execution.fixtures.empty() &&
+           execution.fixtures.contains(file_reader(*execution.test)(path).value_or(""));
+  });
+  const TestFiles files{own_reports,
                         file_reader(*execution.test),
                         has_run,
                         std::bind_front(&TestSources::read_all, &sources),
@@ -158,21 +163,6 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                   "; list the tests that must survive it under `except`");
 }
 
-void TestRunner::add_script_causes(const Execution& execution, std::optional<ExitStatus> status,
-                                   TestOutput& output) const {
-  const std::optional<TestSteps>& steps = execution.steps;
-  if (steps) output.masked_causes = steps->masked_causes();
-  locate_checks(execution, output.masked_causes);
-  if (status && status->is_success()) return;
-  const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
-  output.script_causes =
-      status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
-                               execution.make_folders)
-             : printed_failures(text, execution.make_folders);
-  locate_checks(execution, output.script_causes);
-  if (status) add_failed_steps(execution, *status, output);
-}
-
 // Withholds the evidence of a command whose known failures may hide others. `has_failed_step` is
 // true if the tests do not account for its status. A known entry for the whole command also covers
 // the steps that have not run.
@@ -188,6 +178,8 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     if (code == nullptr) return void(caveats_.insert(name + reason));
     suspicions_.emplace(name + reason, code);
   };
+  const auto shared = std::ranges::find_if(
+      output.script_causes, [](const ExitCause& each) { return !each.suspects.empty(); });
   if (is_undecided && execution.steps->has_unexplained_exit()) {
     withhold(
         " fails although its runner has returned success for the known tests; let it rely on that "
@@ -213,6 +205,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     withhold(
         " has several failed checks, which its known failure cannot distinguish; begin the line "
         "of each with `FAIL: `");
+  } else if (has_steps && shared != output.script_causes.end()) {
+    withhold(" may have failed at any of several checks without a message (" + shared->suspects[0] +
+             "; " + shared->suspects[1] +
+             "), which its known failure cannot distinguish; let each print a `FAIL:` line");
   } else if (has_steps && execution.steps->hidden_checks().program_without_source) {
     withhold(" runs " + *execution.steps->hidden_checks().program_without_source +
              ", whose known failure may hide a check without a `FAIL:` line; put its source into "

@@ -8,6 +8,7 @@
 #include <functional>
 #include <utility>
 
+#include "tools/backends/servers/assertion_sites.hpp"
 #include "tools/backends/servers/check_marks.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/support/text.hpp"
@@ -52,6 +53,25 @@ void TestRunner::locate_checks(const Execution& execution, std::vector<ExitCause
   }
 }
 
+void TestRunner::add_script_causes(const Execution& execution, std::optional<ExitStatus> status,
+                                   TestOutput& output) const {
+  const std::optional<TestSteps>& steps = execution.steps;
+  if (steps) output.masked_causes = steps->masked_causes();
+  locate_checks(execution, output.masked_causes);
+  if (status && status->is_success()) return;
+  const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
+  output.script_causes =
+      status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
+                               execution.make_folders)
+             : printed_failures(text, execution.make_folders);
+  locate_checks(execution, output.script_causes);
+  for (ExitCause& each : output.script_causes) {
+    if (each.suffix.ends_with("(AssertionError)"))
+      each.site = with_row(each.site, split_at(text, '\n'), file_reader(*execution.test));
+  }
+  if (status) add_failed_steps(execution, *status, output);
+}
+
 // REQUIRES: the command has failed with `status`.
 void TestRunner::add_failed_steps(const Execution& execution, ExitStatus status,
                                   TestOutput& output) const {
@@ -60,7 +80,7 @@ void TestRunner::add_failed_steps(const Execution& execution, ExitStatus status,
   if (execution.failed_steps.is_passed_on(status))
     std::erase_if(causes, [](const ExitCause& each) { return !each.is_step && each.site.empty(); });
   FailedSteps steps = execution.failed_steps.fatal(status);
-  const ExitSites sites = execution.failed_steps.exit_sites();
+  const ExitSites sites = execution.failed_steps.exit_sites(status.code);
   execution.failed_steps.locate_targets(causes);
   const bool is_located = locate_exit(execution, status, sites, steps, causes);
   for (const auto& [cause, step] : sites.steps) {
@@ -94,7 +114,10 @@ bool TestRunner::locate_exit(const Execution& execution, ExitStatus status, cons
   if (general == causes.end() || status.signal != 0) return false;
   const ExitCause exit = *general;
   const std::size_t count = sites.steps.size() + sites.marks.size();
-  if (count == 0) general->site = sites.last_step;
+  if (count == 0) {
+    general->site = sites.last_step;
+    general->suspects = sites.suspects;
+  }
   if (count > 1 && is_known(execution, {"", exit.cause})) {
     for (const auto& [cause, step] : sites.steps) {
       if (exit.suffix.empty()) steps.emplace(cause, step.failure);

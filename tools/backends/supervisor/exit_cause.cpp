@@ -287,13 +287,6 @@ std::string chained_exception(std::string_view output, const std::string& except
   return frame ? " from " + wrapped.exception + " in " + frame->function : "";
 }
 
-// Returns the expression of the last failed assert(3), or an empty string.
-std::string failed_assertion(std::string_view output) {
-  static const LogPattern message(": Assertion `([^\n]*)' failed\\.");
-  const std::size_t last = std::min(output.rfind(": Assertion `"), output.size());
-  return message.match(std::string(output.substr(last))).value_or("");
-}
-
 // Returns the site of a failed assert(3) of a step. Only its shell and make report after it.
 std::optional<SourceFrame> frame_of_assertion(std::string_view output) {
   static const LogPattern message("^[^ ]*: ([^:]+:[0-9]+): (.+): Assertion `.*' failed\\.$"),
@@ -333,6 +326,12 @@ bool ends_with_error(std::string_view output) {
 }
 
 }  // namespace
+
+std::string failed_assertion(std::string_view output) {
+  static const LogPattern message(": Assertion `([^\n]*)' failed\\.");
+  const std::size_t last = std::min(output.rfind(": Assertion `"), output.size());
+  return message.match(std::string(output.substr(last))).value_or("");
+}
 
 std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   for (const SourceFrame& frame : frames) {

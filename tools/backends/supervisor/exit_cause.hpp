@@ -19,7 +19,12 @@ struct ExitCause {
   std::string site;   ///< E.g. "server.c:12, called at main.c:40". May be empty.
   std::string suffix = {};  ///< The part of `cause` after the status, e.g. " in apply".
   bool is_step = false;     ///< `cause` names a failed check or target of a script, not a status.
+  /// The checks of a script that share this cause and this site, if there are several.
+  std::vector<std::string> suspects = {};
 };
+
+/// Returns the expression of the last failed assert(3) in `output`, or an empty string.
+std::string failed_assertion(std::string_view output);
 
 /// Returns the first of `frames` that is outside libraries, interpreters and helpers such as
 /// `fatal`, with a short location.

@@ -21,9 +21,13 @@ inline bool is_shell_utility(std::string_view name) {
   return std::ranges::contains(kNames, name);
 }
 
+inline bool is_shell(std::string_view name) {
+  return name.ends_with("sh") && is_shell_utility(name);
+}
+
 /// Returns true for a shell or Python.
 inline bool runs_scripts(std::string_view name) {
-  return name.starts_with("python") || (name.ends_with("sh") && is_shell_utility(name));
+  return name.starts_with("python") || is_shell(name);
 }
 
 /// Returns true if the children of this program are steps of a script. Any other parent, such as

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <utility>
 
+#include "tools/backends/supervisor/command_callbacks.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/traceback.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -79,9 +80,9 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
     is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
-  command.on_redirected_output = [this](std::string_view bytes, int process) {
+  prepend(command.on_redirected_output, [this](std::string_view bytes, int process) {
     redirected_output_[process].add(bytes, node_.kernel().now());
-  };
+  });
   command.on_file_created = [this](const std::string& path, int) {
     static const LogPattern log_file("[._-](log|err|out)$|/logs?/");
     if (state_.created_files.insert(path).second && state_.log_offsets.size() < kLogFilesMax &&
@@ -90,7 +91,8 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   };
   command.keeps_last_stack = true;
   command.on_wait = std::bind_front(&Supervisor::on_wait, this);
-  command.on_file_read = [this](const std::string& path, int) { program_text_.add_file(path); };
+  prepend(command.on_file_read,
+          [this](const std::string& path, int) { program_text_.add_file(path); });
   program_text_.add_command(command);
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;

@@ -209,6 +209,7 @@ struct ClusterResult {
   std::uint64_t system_calls = 0;      ///< of traced programs
   sim::Duration startup{};  ///< The longest time that a server took to become ready at first.
   std::optional<GuardedTest> guarded_test;  ///< Set if the test of a regression has failed.
+  std::set<std::string> failed_assertions;  ///< In a regression; see RegressionGuard::assertions.
   std::shared_ptr<const ControlFacts> control_facts;  ///< For NodeBackend::settle_evidence().
 };
 

@@ -133,6 +133,8 @@ KeySet guard_keys(Scenario& scenario) {
               "must run"),
           key("skips", texts_codec(guards.test.skips, {}),
               "the skips that a script may announce beside the guarded check"),
+          key("assertions", texts_codec(guards.assertions, {}),
+              "the expressions of assert(3) that the programs must contain"),
           key("will_fail", as::boolean(guards.test.is_inverted),
               "whether the guarded test is declared to fail")
               .printed_if(guards.test.is_inverted),

@@ -100,6 +100,7 @@ struct RegressionGuard {
   /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
   std::uint64_t rules = 0;
   GuardedTest test;
+  std::vector<std::string> assertions;  ///< The expressions of assert(3) that failed in the run.
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;
