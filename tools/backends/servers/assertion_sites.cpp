@@ -98,14 +98,18 @@ std::string source_of(const Lines& traceback, const FileReader& read_file) {
 }
 
 // Replaces each number in the description of a subtest by "N", unless it is a constant of `source`.
-// A constant may select a case, whereas other numbers vary between runs.
+// A constant may select a case, whereas counters and other numbers vary between runs.
 std::string subtest_pattern(const std::string& description, const std::string& source) {
+  static const LogPattern parameter("([A-Za-z_]+)[= ]$");
   std::string pattern;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   const auto are_alike = [&](char left, char right) { return is_digit(left) == is_digit(right); };
   for (const auto& chunk : description | std::views::chunk_by(are_alike)) {
     const std::string text(std::from_range, chunk);
-    pattern += is_digit(text.front()) && !has_word(source, text) ? "N" : text;
+    const std::string name = parameter.match(pattern).value_or("");
+    const bool is_constant =
+        has_word(source, text) && !source.contains("for " + name + " in range(");
+    pattern += is_digit(text.front()) && !is_constant ? "N" : text;
   }
   return pattern;
 }
@@ -147,7 +151,8 @@ Lines assertion_sites(const ReportedTest& test, const std::vector<Lines>& sectio
 }
 
 // Returns the sites of the failed `test`, and then those of the failures of its hooks. An error
-// other than an assertion has a site only if the test has one, because an outage may cause both.
+// other than an assertion has a site only if the test has one, because an outage may cause both. A
+// clean-up may also miss what the test would have created.
 Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& test) {
   Lines sites, hooks;
   for (const RunnerEvent& event : events) {
@@ -162,7 +167,8 @@ Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& te
   for (const std::string& stack : hooks) {
     const Lines lines = split_at(stack, '\n');
     std::string site = assertion_site(lines);
-    if (site.empty() && !sites.front().empty()) {
+    static const LogPattern unprepared("properties of (undefined|null)|ENOENT|is not iterable");
+    if (site.empty() && !sites.front().empty() && !unprepared.match(lines.front())) {
       static const AssertionFormat any_error{LogPattern(""), LogPattern(kStackFrame), true};
       site = first_own_site(any_error, lines | std::views::drop(1));
       if (site.empty()) site = "hook";  // The stack of a promise or a callback may have no frame.
@@ -176,7 +182,7 @@ Lines reported_sites(std::span<const RunnerEvent> events, const ReportedTest& te
 
 std::string with_row(const std::string& site, const Lines& traceback, const FileReader& read_file) {
   static const LogPattern statement("^[ >]+assert .*, f[\"']\\{[A-Za-z_.]+(!r)?}: "),
-      message("^(E +)?AssertionError: ([^:]+): ");
+      message("^(E +)?AssertionError: ([^:0-9]+): ");
   const auto last = std::ranges::find_last_if(
       traceback, [](const std::string& line) { return !!message.match(line); });
   constexpr std::ptrdiff_t kDistanceMax = 2;  // A line may underline the statement.

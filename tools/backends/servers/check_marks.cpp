@@ -102,24 +102,26 @@ std::vector<CheckMark> failed_marks(std::string_view output) {
 
 std::optional<std::string> unrepeated_failure(std::string_view output) {
   static const LogPattern symbol("✗|✘|✖|✕|❌"),
-      emphatic("FAIL|[Ee]xpected.* (got|but|actual)|[Gg]ot .* (expected|want)|[Ww]ant.* got"),
+      values("[Ee]xpected.* (got|but|actual)|[Gg]ot .* (expected|want)|[Ww]ant.* got"),
       harmless(
-          "[ (](expected\\)?$|optional|waiting|retrying|will retry|trying again)|fail[a-z ]*[:=] "
+          "[ (](expected\\)?$|as expected|optional|waiting|retrying|will retry|trying "
+          "again)|fail[a-z ]*[:=] "
           "*0$"),
-      result("^FAIL(ED)? | FAIL(ED)?"),
+      result("^FAIL(ED)? | FAIL(ED)?|(^| )([Ee]xpected|[Gg]ot|[Ww]ant).*"),
       recovery(
           "✅|✔|✓|(^ *|[.:[] *| is( now)? )(ok|pass(ed)?|up|ready|healthy)($|[]!.:\r]| +\\()|^ "
           "*(ok|pass(ed)?) | (succeeded|recovered|passed)");
   if (!symbol.match(std::string(output))) return std::nullopt;
   const bool is_counted = counted_failures(split_at(output, '\n')) > 0;
   for (const CheckMark& mark : failed_marks(output)) {
-    if (!symbol.match(mark.line) || !(is_counted || emphatic.match(mark.line)) ||
-        is_failed_check(mark.line) || (reports_success(mark.line) && !mark.line.contains("FAIL")) ||
-        harmless.match(lower_case(mark.line)))
+    const std::string name = result.replace_all(mark.name, "");
+    const bool has_values = values.match(mark.line) && !name.empty() && !reports_success(mark.line);
+    if (!symbol.match(mark.line) || !(is_counted || has_values || mark.line.contains("FAIL")) ||
+        is_failed_check(mark.line) || harmless.match(lower_case(mark.line)))
       continue;
-    const auto repeats = [name = result.replace_all(mark.name, "")](const std::string& line) {
-      return recovery.match(lower_case(without_colors(line))) && !symbol.match(line) &&
-             check_name(line).contains(name);
+    const auto repeats = [&](const std::string& line) {
+      return recovery.match(lower_case(without_colors(line))) && line != mark.line &&
+             !(symbol.match(line) && line.contains("FAIL")) && check_name(line).contains(name);
     };
     if (std::ranges::none_of(split_at(output.substr(output.rfind(mark.line)), '\n'), repeats))
       return mark.name;

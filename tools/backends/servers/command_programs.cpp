@@ -61,7 +61,7 @@ bool CommandPrograms::serves_script(const std::string& path, int descriptor, int
         std::filesystem::path(parts[2]).filename() == std::filesystem::path(path).filename())
       own.script->load(read_file_(path).value_or(""));
   }
-  return own.script && !own.script->text.empty() && own.script->path == path &&
+  return own.script && own.script->is_served && own.script->path == path &&
          own.script->descriptor == descriptor;
 }
 

@@ -28,7 +28,7 @@ class CommandPrograms {
     int parent = 0;                                   ///< The owner_of() its parent.
     std::set<std::string> paths_read = {};            ///< By `program`.
     mutable std::optional<ScriptSource> source = {};  ///< The cache of source_of().
-    /// Set at a shell's first read of its script. The text is empty unless it is served in parts.
+    /// Set at a shell's first read of its script.
     std::optional<ServedScript> script = {};
   };
 

@@ -99,9 +99,11 @@ void ScriptChecks::add_failed_check(const std::string& line, int writer) {
   const std::string text = programs_.source_of(script).text();
   if (entry->second.empty() && has_success_message(text))
     line_steps_[entry->first] = line_step(line);
+  // A file that the script itself names may be read only after the failure.
   static const LogPattern file("^[(\"']?(\\./)?([-A-Za-z0-9_/]+\\.[A-Za-z]+)[)\"':,]*$");
   for (const std::string& word : split_at(line, ' ')) {
-    if (const auto parts = file.groups(word); !parts.empty() && has_read(parts[2]))
+    if (const auto parts = file.groups(word);
+        !parts.empty() && has_read(parts[2]) && !text.contains(parts[2]))
       entry->second.push_back(std::string(kReadStep) + parts[2]);
   }
 }

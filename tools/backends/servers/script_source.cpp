@@ -185,7 +185,7 @@ void ScriptSource::add_statement(std::string text, std::string connector, const 
                          std::exchange(is_at_else_, false), is_negated,
                          source.empty() ? text : source, range});
   if (text.starts_with("case ")) ++depth_;
-  if (open_subshells_ > 0 && std::ranges::count(text, ')') > std::ranges::count(text, '(')) {
+  if (open_subshells_ > 0 && closes_subshell(text)) {
     --open_subshells_;
     --depth_;
   }

@@ -48,6 +48,10 @@ inline std::string updated_variable(const std::string& text) {
 
 inline std::string first_word(const std::string& text) { return text.substr(0, text.find(' ')); }
 
+inline bool closes_subshell(const std::string& text) {
+  return std::ranges::count(text, ')') > std::ranges::count(text, '(');
+}
+
 inline Words words_in(const std::string& text) {
   Words words = {first_word(text)};  // The name of a function may have a hyphen.
   std::string word;

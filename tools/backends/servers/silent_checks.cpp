@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <ranges>
+#include <utility>
 
 #include "tools/backends/servers/script_source.hpp"
 #include "tools/backends/servers/script_source_patterns.hpp"
@@ -20,6 +21,15 @@ class ScriptSource::SilentCheckSearch {
       bodies_[all_[i].function].push_back(i);
       if (all_[i].condition && all_[i].is_silent) outcomes_.emplace(*all_[i].condition, i);
     }
+    for (const Statement& each : all_) {
+      for (const std::string& word :
+           each.text.starts_with("trap ") ? words_in(each.text) : Words()) {
+        if (bodies_.contains(word))
+          visit(word, {.text = " in " + word, .is_result_checked = false});
+      }
+    }
+    trap_checks_ = std::exchange(checks_, {});
+    step_.clear();
     visit("", {.stops_at_errors = source.stops_at_errors()});
   }
 
@@ -27,11 +37,12 @@ class ScriptSource::SilentCheckSearch {
 
   SilentChecks result() {
     keep_checks_after_step();
-    if (checks_.size() < 2) return {};
+    if (checks_.size() + trap_checks_.size() < 2) return {};
     if (source_.stops_at_first_failure()) {
       keep_last_command();
       keep_failed_filter();
     }
+    checks_.append_range(trap_checks_);
     if (checks_.size() == 1) return {checks_.front().text, {}};
     return {"", {std::from_range, checks_ | std::views::transform(&Check::text)}};
   }
@@ -73,10 +84,19 @@ class ScriptSource::SilentCheckSearch {
       const bool is_test = check_patterns().test.match(own.text) &&
                            !own.text.starts_with("command ") && updated_variable(own.text).empty();
       if (failure && (is_filter || is_test) && !has_any_word(own.text, status_variables_)) {
-        checks_.push_back({i, caller.outermost.value_or(i), own.source + caller.text, step_,
+        checks_.push_back({i, caller.outermost.value_or(i), condition_text(i) + caller.text, step_,
                            is_filter && failure == false});
       }
     }
+  }
+
+  // Returns the source of the list that ends with statement `index`, such as `[ $a ] && [ $b ]`.
+  std::string condition_text(std::size_t index) const {
+    std::string text = all_[index].source;
+    if (closes_subshell(text)) text.erase(text.rfind(')'));
+    for (; index > 0 && !all_[index - 1].connector.empty() && !source_.is_python_; --index)
+      text.insert(0, all_[index - 1].source + ' ' + all_[index - 1].connector + ' ');
+    return text;
   }
 
   static bool is_bare(const Statement& own) { return own.keyword.empty() && own.connector.empty(); }
@@ -187,6 +207,7 @@ class ScriptSource::SilentCheckSearch {
   std::map<std::string, std::vector<std::size_t>> bodies_;  // By function; "" is the top level.
   std::multimap<std::size_t, std::size_t> outcomes_;  // The silent statements, by their condition.
   std::vector<Check> checks_;
+  std::vector<Check> trap_checks_;  // They may follow any command.
   std::string step_;
   int visits_ = 0;
 };
@@ -203,7 +224,7 @@ std::vector<std::size_t> ScriptSource::command_ends() const {
     open_loops -= int{open_loops > 0 && first_word(own.text) == "done"};
     const std::size_t end = text_.find('\n', own.range.end);
     if (own.range.begin >= parts_.back().begin && end < statements_[i + 1].range.begin &&
-        own.depth == 0 && open_loops == 0 && own.connector.empty() &&
+        own.depth <= int{closes_subshell(own.text)} && open_loops == 0 && own.connector.empty() &&
         !own.keyword.ends_with("if") && !own.text.starts_with("case "))
       ends.push_back(end + 1 - parts_.back().begin);
   }
@@ -223,7 +244,8 @@ void ServedScript::load(std::string contents) {
                     }).command_ends();
   }
   ends = entry->second;
-  if (!ends.empty()) text = std::move(contents);
+  is_served = !ends.empty();
+  if (is_served) text = std::move(contents);
 }
 
 std::string_view ServedScript::read(std::size_t offset, std::size_t size) {
@@ -231,7 +253,9 @@ std::string_view ServedScript::read(std::size_t offset, std::size_t size) {
   const auto end = std::ranges::upper_bound(ends, offset);
   last_command = {end == ends.begin() ? 0 : *std::prev(end),
                   end == ends.end() ? text.size() : *end};
-  return std::string_view(text).substr(offset, std::min(size, last_command.end - offset));
+  size = std::min(size, last_command.end - offset);
+  is_served = offset + size < text.size();
+  return std::string_view(text).substr(offset, size);
 }
 
 SilentChecks ScriptSource::silent_checks(const ScriptExit& exit) const {

@@ -28,6 +28,7 @@ struct ServedScript {
   std::string text = {};
   std::vector<std::size_t> ends = {};  ///< The offset after each command.
   SourceRange last_command = {};
+  bool is_served = false;  ///< It is reset at the end of `text`, because the file may have grown.
 };
 
 /// The observations about a script that has failed.

@@ -138,7 +138,7 @@ void StepFailures::on_output(std::string_view bytes, int process, bool is_visibl
     if (is_visible && writer.latest.contains(cause) && step.announcement.suffix.empty())
       step.announcement = exit_cause(ExitStatus{1}, bytes, {}, true);
   }
-  note_message(bytes, programs_.owner_of(process));
+  note_message(bytes, programs_.owner_of(process), is_visible);
   if (!bytes.contains("FAIL")) return;
   for (const std::string& line : split_at(bytes, '\n')) {
     if (is_failed_check(line)) note_check(line, programs_.owner_of(process));
@@ -186,16 +186,17 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
 
 // Neither a program that a shell cannot find, nor `console.assert()` or `doctest.testmod()`, gives
 // an exit status.
-void StepFailures::note_message(std::string_view message, int id) {
+void StepFailures::note_message(std::string_view message, int id, bool is_visible) {
   static const LogPattern missing(
       "(^|: )([^ :]+): ((command )?not found|No such file or directory)\n?$");
+  static const LogPattern console_assert("^ *Assertion failed(\n|: )");
   const CommandPrograms::Process* writer = programs_.find(id);
   if (writer == nullptr) return;
   const auto lose = [&](const std::string& cause) {
     running_[id].lost.emplace(cause, step_named(cause, ExitStatus{1}, ""));
   };
   const std::string& name = writer->program.name;
-  if ((name.starts_with("node") && message.starts_with("Assertion failed")) ||
+  if ((name.starts_with("node") && console_assert.match(std::string(message))) ||
       (name.starts_with("python") && message.contains("***Test Failed***")))
     lose("failed assertion of " + step_name(writer->program));
   const auto parts = missing.groups(is_shell(name) ? std::string(message) : "");
@@ -203,7 +204,7 @@ void StepFailures::note_message(std::string_view message, int id) {
   const ScriptSource& source = programs_.source_of(*writer);
   const sim::process::ExecutedProgram step{parts[2], source.command_of(parts[2])};
   if (!step.arguments.empty() && (is_test_step(step) || runs_tests(step)) &&
-      source.overlooks_failure_of(step))
+      (is_visible || source.only_logs_output_of(step)) && source.overlooks_failure_of(step))
     lose("exit 127 of " + step_name({step.name, {step.name}}));
 }
 
@@ -284,8 +285,9 @@ void StepFailures::note_exit(const sim::process::ChildExit& child, const Process
   if (step.has_failed_check) return;
   const std::string cause = exit_cause(child.status, "").cause + " of " + name;
   static const LogPattern unloadable("(ModuleNotFound|Import|Syntax)Error|Cannot find module");
-  const bool is_check = is_test || runs_tests(called) || ends_with_failed_assertion(step.output) ||
-                        (step.has_redirected_output && unloadable.match(step.output));
+  const bool is_check =
+      is_test || runs_tests(called) || ends_with_failed_assertion(step.output) ||
+      (step.has_redirected_output && name.contains('.') && unloadable.match(step.output));
   if (is_check && (!step.has_redirected_output || source.only_logs_output_of(called)) &&
       source.overlooks_failure_of(called))
     parent.lost.emplace(cause, step_named(cause, child.status, ""));

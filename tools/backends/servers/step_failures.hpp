@@ -138,7 +138,7 @@ class StepFailures {
   FailedSteps fatal(const Process& process, int id, sim::process::ExitStatus status) const;
   std::optional<std::string> note_crash(const sim::process::ChildExit& child, const Process& step,
                                         int script);
-  void note_message(std::string_view message, int id);
+  void note_message(std::string_view message, int id, bool is_visible);
   void note_failure(const sim::process::ChildExit& child, const Process& step, int script);
   void note_exit(const sim::process::ChildExit& child, const Process& step, int script);
   static std::string site_after(const sim::process::ExecutedProgram& step) {

@@ -273,7 +273,9 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
     const auto is_indented = [&](const std::string& each) {
       return each.find_first_not_of(' ') > parts[1].size();
     };
-    if (!block.empty()) block_end = std::to_address(std::ranges::find_if_not(block, is_indented));
+    if (!block.empty() && std::to_address(block.end()) != lines.data() + lines.size() &&
+        std::ranges::all_of(block, is_indented))
+      block_end = std::to_address(block.end());
     const std::string details =
         has_headings ? joined(std::vector(block.begin(), block.end()), "\n") : "";
     add_indented({{name.empty() ? "test " + parts[3] : name, heading, result, details},

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include "sim/sync.hpp"
 #include "tools/backends/servers/phase_list.hpp"
@@ -317,15 +316,11 @@ void TestRunner::execute(Execution& execution) {
     if (is_report_name(path) && (creator == nullptr || !copies_files(creator->program.name)))
       execution.reports.insert(path);
   };
-  // The shell creates the target of `cat`, so only the contents identify such a copy.
-  command.on_program_start = [this, host, &execution](const auto& program, int process, int) {
+  command.on_program_start = [host, &execution](const auto& program, int process, int) {
     const auto cat = program.name == "cat" ? host->find_process(process) : std::nullopt;
-    if (!cat) return;
-    for (const std::string& argument : program.arguments | std::views::filter(is_report_name)) {
-      const auto path = std::filesystem::path(cat->folder) / argument;
-      const std::optional<sim::Duration> age = host->time_since_write(path);
-      if (!age || *age > world_.now() - execution.began)
-        execution.fixtures.insert(host->read_file(path).value_or(""));
+    for (const std::string& argument : program.arguments) {
+      if (cat && is_report_name(argument))
+        execution.copied_reports.insert(std::filesystem::path(cat->folder) / argument);
     }
   };
   command.on_child_exit = std::bind_front(&TestRunner::on_child_exit, this, std::ref(execution));

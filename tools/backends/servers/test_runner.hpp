@@ -100,7 +100,7 @@ class TestRunner final : public DeploymentPhase {
     bool tests_exit_of_process = false;  // See tests_exit_code().
     bool is_truncated = false;           // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
-    std::set<std::string> fixtures = {};  // The contents of older reports that `cat` has copied.
+    std::set<std::string> copied_reports = {};  // The operands of `cat`.
     MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
@@ -187,6 +187,8 @@ class TestRunner final : public DeploymentPhase {
   static std::function<sim::process::RunningProcess(int)> process_finder(const Test& test);
   TestOutput read_output(const Execution& execution, std::string_view text,
                          const std::set<std::string>& reports) const;
+  std::set<std::string> without_fixtures(const Execution& execution,
+                                         std::set<std::string> reports) const;
   TestOutput read_own_results(const Execution& execution, bool has_succeeded);
   void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
   void drop_retried_failures(const Execution& execution, TestOutput& output);

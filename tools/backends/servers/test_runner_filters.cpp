@@ -9,6 +9,21 @@
 
 namespace ordeal::tools {
 
+// Drops the copies of reports that are older than the command. The shell creates the target of
+// `cat`, so only its contents identify such a copy.
+std::set<std::string> TestRunner::without_fixtures(const Execution& execution,
+                                                   std::set<std::string> reports) const {
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  for (const std::string& source : execution.copied_reports) {
+    const std::optional<sim::Duration> age = host->time_since_write(source);
+    if (age && *age <= world_.now() - execution.began) continue;
+    std::erase_if(reports, [&, fixture = host->read_file(source)](const std::string& path) {
+      return fixture && host->read_file(path) == fixture;
+    });
+  }
+  return reports;
+}
+
 TestOutput TestRunner::read_own_results(const Execution& execution, bool has_succeeded) {
   TestOutput output =
       read_output(execution,

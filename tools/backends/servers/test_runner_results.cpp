@@ -73,12 +73,7 @@ TestOutput TestRunner::read_output(const Execution& execution, std::string_view 
     return std::ranges::any_of(
         events, [&](const RunnerEvent& each) { return each.test.name == test.name; });
   };
-  std::set<std::string> own_reports = reports;
-  std::erase_if(own_reports, [&](const std::string& path) {
-    return !execution.fixtures.empty() &&
-           execution.fixtures.contains(file_reader(*execution.test)(path).value_or(""));
-  });
-  const TestFiles files{own_reports,
+  const TestFiles files{without_fixtures(execution, reports),
                         file_reader(*execution.test),
                         has_run,
                         std::bind_front(&TestSources::read_all, &sources),
