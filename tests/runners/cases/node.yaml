@@ -1151,6 +1151,19 @@ hooks_fail_because_of_known_test:
   - {subject: counts, site: 'a.test.js:5'}
   expect: pass
 
+namesakes_in_two_suites:
+  source: ours
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const { describe, it } = require("node:test"), assert = require("node:assert");
+      describe("banner", () => { it("is right", () => { assert.equal(1, 2); }); });
+      describe("total", () => { it("is right", () => { assert.equal(3, 4); }); });
+  known:
+  - {subject: is right, cause: in banner, site: 'a.test.js:2'}
+  - {subject: is right, cause: in total, site: 'a.test.js:3'}
+  expect: pass
+
 console_assert_before_last_line:
   source: ours
   command: node a.js

@@ -1748,3 +1748,17 @@ repetition_through_tee:
       for i in 1 2; do python3 -m unittest 2>&1 | tee t.log && break; done
       echo done
   expect: not pass
+
+wait_before_unit_tests:
+  source: ours
+  nodes: [{name: web, command: [/usr/bin/python3, -m, http.server, '80'], ready: {port: 80}}]
+  command: sh run.sh
+  files:
+    run.sh: |
+      until python3 -c 'import urllib.request as r; r.urlopen("http://web/")'; do sleep 1; done
+      python3 -m unittest
+    test_a.py: |
+      import unittest
+      class T(unittest.TestCase):
+          def test_sum(self): self.assertEqual(1 + 1, 2)
+  expect: inconclusive

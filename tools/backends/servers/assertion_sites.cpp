@@ -216,10 +216,11 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed,
     // Mocha puts the name of a test below those of its suites.
     if (heading.match(line) ||
         (current == nullptr && line.starts_with("   ") && line.ends_with(':'))) {
-      // Tests with the same name have their sections in the order of `failed`.
+      // Tests with the same name have their sections in the order of `failed`, in each list.
       current = &*std::ranges::max_element(failed, {}, [&](const ReportedTest& test) {
         const bool has_subtest = !test.subtest.empty() && line.ends_with(test.subtest);
-        return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
+        const auto count = sections.contains(&test) ? std::ssize(sections.at(&test)) : 0;
+        return std::tuple(resemblance(line, test), has_subtest, -count);
       });
       if (resemblance(line, *current) == 0 || todo.match(line)) current = nullptr;
       if (current != nullptr && (is_separate || sections[current].empty()))

@@ -21,14 +21,15 @@ bool is_indented(const std::string& line) {
 }
 
 // Returns the tracebacks of Python, Node.js and Java, apart from those that have caused a later
-// one.
+// one. The output before a traceback may lack a line break.
 std::vector<std::string> tracebacks_in(const Lines& lines) {
   static const LogPattern frame("^[ \t]+at [^ ]"),
       chain("^(During handling of|The above exception was)");
   std::vector<std::string> tracebacks;
   std::string causes;
   for (std::size_t i = 0; i + 1 < lines.size(); ++i) {
-    const bool is_python = lines[i].starts_with("Traceback (most recent call last)");
+    const bool is_python =
+        lines[i].ends_with("Traceback (most recent call last):") && !is_indented(lines[i]);
     if (!is_python && (is_indented(lines[i]) || lines[i].empty() || !lines[i].contains("Error")))
       continue;
     std::size_t end = i + 1;  // The message of an assertion of Node.js may have several lines.

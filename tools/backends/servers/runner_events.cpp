@@ -22,10 +22,10 @@ bool is_spelled_as(const std::string& title, const std::string& printed) {
 std::optional<RunnerEvent> RunnerEvent::parse(std::string_view bytes) {
   using Result = ReportedTest::Result;
   constexpr std::string_view kKinds[] = {
-      "begin",    "dry",         "buffer",  "imported",    "preparing", "prepared",
-      "disabled", "independent", "abort",   "done",        "end",       "crash",
-      "mask",     "keep_going",  "known",   "known_error", "site",      "hook_stack",
-      "passed",   "failed",      "skipped", "unrun",       "error"};
+      "begin",          "dry",         "buffer", "imported",    "preparing", "prepared",
+      "disabled",       "independent", "abort",  "done",        "end",       "crash",
+      "mask",           "keep_going",  "known",  "known_error", "site",      "hook_stack",
+      "lost_assertion", "passed",      "failed", "skipped",     "unrun",     "error"};
   std::vector<std::string> fields = split_at(bytes, '\0');
   constexpr std::size_t kFixedFields = 5;
   fields.resize(std::max(fields.size(), kFixedFields));

@@ -46,6 +46,9 @@ struct RunnerEvent {
     /// A hook of this failed test has failed too, with the stack in `origin`. Only node:test sends
     /// it, because it prints only the first error of a test.
     hook_stack,
+    /// An assertion has failed in a future of Python, and nothing has read that future. It needs no
+    /// run.
+    lost_assertion,
     passed,
     failed,
     skipped,  ///< Also a test that is marked as an expected failure, whatever its outcome.

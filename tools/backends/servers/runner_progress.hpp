@@ -75,6 +75,8 @@ class RunnerProgress {
   /// Returns the failed tests of such steps, if no program has started since. An earlier step may
   /// be one that is meant to fail.
   const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
+  /// Returns the failed tests of the runners that have nevertheless exited with 0.
+  const std::vector<ReportedTest>& ignored_failures() const { return ignored_failures_; }
   /// Returns true if the command of a runner with a plugin has printed its summary, although no
   /// plugin has written anything.
   bool lacks_events() const { return has_due_events_ && !has_events_; }
@@ -157,7 +159,7 @@ class RunnerProgress {
   std::vector<ProveResult> prove_results_;
   std::vector<RunnerEvent> test_events_;
   std::vector<RunnerEvent> site_events_;
-  std::vector<ReportedTest> final_failures_;
+  std::vector<ReportedTest> ignored_failures_, final_failures_;
   RunnerState failed_command_;
   RunnerState failed_step_;
   bool has_due_events_ = false;

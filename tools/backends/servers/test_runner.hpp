@@ -65,10 +65,11 @@ class TestRunner final : public DeploymentPhase {
   };
   // The steps that have used the network, if none of them is known to be a test.
   struct Probes {
-    std::set<int> processes;      // Including their ancestors.
-    std::string output;           // Written by `processes`.
-    std::size_t output_size;      // The size of the command's output at the last network use.
-    bool has_later_step = false;  // A program other than a utility has begun since.
+    std::set<int> processes;       // Including their ancestors.
+    std::string output;            // Written by `processes`.
+    std::size_t output_size;       // The size of the command's output at the last network use.
+    bool have_only_waited = true;  // Their scripts repeat each of them until it succeeds.
+    bool has_later_step = false;   // A program other than a utility has begun since.
     // The first connection to a copy of a server on the tests' own node.
     std::optional<sim::Time> copy_used_at = {};
     // The request_name() of the steps that have used that copy, and of those that have used another
@@ -98,6 +99,7 @@ class TestRunner final : public DeploymentPhase {
     bool is_over = false;
     bool has_run_only_make = true;
     bool tests_exit_of_process = false;  // See tests_exit_code().
+    bool has_lost_assertion = false;     // See RunnerEvent.
     bool is_truncated = false;           // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
     std::set<std::string> copied_reports = {};  // The operands of `cat`.

@@ -248,7 +248,8 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   }
   const bool is_excused =
       follows_server_failure(execution) || control_.failures().is_known(name, {});
-  if (!is_excused && has_failed_thread(execution.output, !execution.tests_exit_of_process)) {
+  if (!is_excused && (execution.has_lost_assertion ||
+                      has_failed_thread(execution.output, !execution.tests_exit_of_process))) {
     suspicions_.emplace(
         name +
             " succeeded despite a failed assertion in a thread, a task or a process; it must pass "
@@ -267,6 +268,14 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
   if (const auto check = unrepeated_failure(execution.output);
       check && !is_excused && !has_runner && !is_known(execution, {"", "exit 1", *check})) {
     note_lost_check(*check);
+  }
+  for (const ReportedTest& failed : execution.progress.ignored_failures()) {
+    const auto is_repetition = [&](const RunnerEvent& each) {
+      return each.kind == RunnerEvent::Kind::passed && each.concerns(failed.name, failed.suite);
+    };
+    if (!is_excused && output.failed.empty() && !is_listed(*execution.test, failed) &&
+        std::ranges::none_of(execution.progress.test_events(), is_repetition))
+      note_lost_check(failed.name);
   }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {
     if (is_excused || (has_runner && step.status.signal == 0)) continue;

@@ -49,6 +49,14 @@ bool tests_exit_code(const CommandPrograms& programs, int process) {
   return false;
 }
 
+// Returns true if `process` is named like a wait, or its script repeats it until it succeeds.
+bool waits(const CommandPrograms& programs, int process) {
+  const CommandPrograms::Process* step = programs.find(programs.owner_of(process));
+  const CommandPrograms::Process* script = step != nullptr ? programs.find(step->parent) : nullptr;
+  return script != nullptr && (step_name(step->program).starts_with("wait") ||
+                               programs.source_of(*script).may_retry(step->first_program));
+}
+
 bool is_named_like_test(const sim::process::ExecutedProgram& program) {
   static const LogPattern test(
       "^[^ ]*([Tt]est|spec|check|verify|smoke|e2e|integration|acceptance|mocha)"),
@@ -136,6 +144,8 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   command.on_channel_write = [this, note_outage, &execution](std::string_view bytes, int process) {
     note_outage();
     const std::optional<RunnerEvent> event = RunnerEvent::parse(bytes);
+    if (event && event->kind == RunnerEvent::Kind::lost_assertion)
+      return execution.has_lost_assertion = true;
     if (!event || !accepts(execution, *event, process) ||
         !execution.progress.on_event(*event, process))
       return false;
@@ -176,6 +186,8 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
     probes->has_later_step = false;
     if (execution.progress.have_tests_begun(process) || running_process(*host, process).parent == 0)
       return probes.reset();
+    if (!probes->processes.contains(process))
+      probes->have_only_waited &= waits(execution.programs, process);
     while (process != 0 && probes->processes.insert(process).second) {
       const sim::process::RunningProcess step = running_process(*host, process);
       if (step.parent != 0 && is_named_like_test({step.name, step.arguments}))

@@ -199,7 +199,7 @@ std::vector<SweepSummary::Kind> SweepSummary::failures() const {
 }
 
 std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) const {
-  const bool good = failed() + skipped() == 0 && !has_inconclusive();
+  const bool good = failed() + skipped() == 0 && !has_inconclusive() && !lacks_shard_;
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   const bool has_gaps = scenario_.server_traits().has_process_snapshots && is_stopped_ &&

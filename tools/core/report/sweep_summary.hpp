@@ -86,6 +86,8 @@ class SweepSummary {
   bool has_broken() const { return with(RunVerdict::broken) != 0; }
   bool has_inconclusive() const;
   ExitCode exit_code() const;
+  /// Keeps the tick from the headline. The session reports the reason.
+  void note_missing_shard() { lacks_shard_ = true; }
 
   /// Returns a hash over (seed, digest) of all runs in order. Sweeps with equal hashes produced
   /// identical traces.
@@ -144,6 +146,7 @@ class SweepSummary {
   std::string search_text() const;
 
   const Scenario& scenario_;
+  bool lacks_shard_ = false;
   std::uint64_t first_;
   std::uint64_t last_;
   bool is_sweep_;

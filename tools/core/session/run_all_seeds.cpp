@@ -59,6 +59,8 @@ class SweepRunner {
       session_.flags().shard ? session_.add_run(validated_, placeholder) : summary_.omit();
     });
     const std::vector<std::uint64_t> merged = session_.merged_seeds(validated_.scenario);
+    if (!merged.empty() && !session_.shard_results().sources().at(origin_).missing_shards().empty())
+      summary_.note_missing_shard();
     const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
     if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
     Watchdog::limit_time({});

@@ -24,7 +24,8 @@ failed_process = None  # The process in which a test has failed.
 def send(kind, name="", suite="", path="", origin=""):
     """Returns True if Ordeal has accepted the event."""
     global failed_process
-    if getpid() != (failed_process if kind in ("crash", "mask") else running_process):
+    sender = failed_process if kind in ("crash", "mask") else running_process
+    if getpid() != sender and kind != "lost_assertion":
         return False
     if kind in ("failed", "error"):
         failed_process = getpid()
@@ -581,6 +582,36 @@ def patch_text_runner(module):
     module.TextTestRunner.__init_subclass__ = classmethod(patch_subclass)
 
 
+def patch_futures(module):
+    """Reports at the exit whether a failed assertion has remained in a future."""
+    import atexit
+
+    unread = set()
+    store = module.Future.set_exception
+
+    def set_exception(self, error):
+        if isinstance(error, AssertionError):
+            unread.add(self)
+        return store(self, error)
+
+    def patch_reader(name):
+        read = getattr(module.Future, name)
+
+        def reader(self, timeout=None):
+            try:
+                return read(self, timeout)
+            finally:
+                if self in unread:  # A caller that stops at this failure need not read the others.
+                    unread.clear()
+
+        setattr(module.Future, name, reader)
+
+    module.Future.set_exception = set_exception
+    patch_reader("result")
+    patch_reader("exception")
+    atexit.register(lambda: unread and send("lost_assertion"))
+
+
 class PatchingLoader(object):
     def __init__(self, loader, patch):
         self.loader = loader
@@ -600,6 +631,7 @@ class PatchingFinder(object):
 
     PATCHES = {
         "_pytest.main": patch_pytest,
+        "concurrent.futures._base": patch_futures,
         "unittest.runner": patch_text_runner,
         "unittest.suite": patch_unittest,
     }
