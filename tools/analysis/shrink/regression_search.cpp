@@ -142,8 +142,11 @@ class RegressionSearch {
     // A quarter of the budget of external programs is too few seeds for a rare bug.
     const bool may_give_up =
         guards_.original && !guards_.budget && !regression_.traits().runs_processes;
+    // An edit after which the saved run no longer applies may have made the bug much rarer.
+    const std::uint64_t seeds_min = may_give_up && near_.passed == 0 ? kDraws : 0;
     wide_ = observe(wide_family_, 0, wide, [&](const SearchTally& tally) {
-      return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
+      const std::uint64_t extra = tally.passed > 0 ? seeds_min : 0;
+      return until(std::max({needed, extra, cheap_seeds(regression_, tally)}))(tally) ||
              (may_give_up && is_out_of_reach(needed, tally, wide));
     });
   }

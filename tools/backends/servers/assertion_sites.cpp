@@ -68,6 +68,7 @@ std::string assertion_site(const Lines& section) {
        false},
       {LogPattern("^[^ ]+\\.(cc|cpp|cxx|h|hpp):[0-9]+(: Failure)?$"),
        LogPattern("([^ /]+):([0-9]+)"), true},
+      {LogPattern("^# +\\(?in test file "), LogPattern("([^ /]+\\.bats), line ([0-9]+)"), true},
       {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: "
                   ")?expect\\(|^    operator: "),
        LogPattern(kStackFrame), true}};

@@ -16,8 +16,8 @@ std::string with_row(const std::string& site, const std::vector<std::string>& tr
                      const FileReader& read_file);
 
 /// Sets the `site` of each of `failed` from its `details`, or from its section of the output
-/// `lines`. A test with several sites is repeated. Reads the failures of Python, JavaScript and
-/// Java. The output of Go and Rust does not distinguish an assertion from other errors.
+/// `lines`. A test with several sites is repeated. Reads the failures of Python, JavaScript, Java
+/// and Bats. The output of Go and Rust does not distinguish an assertion from other errors.
 void locate_assertions(const std::vector<std::string>& lines, std::vector<ReportedTest>& failed,
                        const FileReader& read_file = {});
 

@@ -107,7 +107,8 @@ std::optional<std::string> unrepeated_failure(std::string_view output) {
           "[ (](expected\\)?$|as expected|optional|waiting|retrying|will retry|trying "
           "again)|fail[a-z ]*[:=] "
           "*0$"),
-      result("^FAIL(ED)? | FAIL(ED)?|(^| )([Ee]xpected|[Gg]ot|[Ww]ant).*"),
+      result("^FAIL(ED)? | FAIL(ED)?| ([Ee]xpected|got|want)( .*|$)"),
+      unnamed("^([Ee]xpected|[Gg]ot|[Ww]ant)"),
       recovery(
           "✅|✔|✓|(^ *|[.:[] *| is( now)? )(ok|pass(ed)?|up|ready|healthy)($|[]!.:\r]| +\\()|^ "
           "*(ok|pass(ed)?) | (succeeded|recovered|passed)");
@@ -115,7 +116,8 @@ std::optional<std::string> unrepeated_failure(std::string_view output) {
   const bool is_counted = counted_failures(split_at(output, '\n')) > 0;
   for (const CheckMark& mark : failed_marks(output)) {
     const std::string name = result.replace_all(mark.name, "");
-    const bool has_values = values.match(mark.line) && !name.empty() && !reports_success(mark.line);
+    const bool has_values =
+        values.match(mark.line) && !unnamed.match(name) && !reports_success(mark.line);
     if (!symbol.match(mark.line) || !(is_counted || has_values || mark.line.contains("FAIL")) ||
         is_failed_check(mark.line) || harmless.match(lower_case(mark.line)))
       continue;

@@ -21,6 +21,20 @@ void append_tail(std::string& text, std::string_view bytes) {
   text += bytes;
 }
 
+// Returns true if the script of `process` has assertions, and neither retries nor expects their
+// failures.
+bool logs_assertions(const CommandPrograms& programs, int process) {
+  static const LogPattern assertion("(^|[^A-Za-z_])assert[ .(]"),
+      tolerance(
+          "sleep|delay|setTimeout|setInterval|[Rr]etr[yi]|[Aa]ttempt|[Ee]xpect|exitcode|while|"
+          "except AssertionError|throws|rejects");
+  const CommandPrograms::Process& own = *programs.find(process);
+  const std::string text = own.program.name.starts_with("node")
+                               ? joined(programs.own_texts(process), "\n")
+                               : programs.source_of(own).text();
+  return assertion.match(text) && !tolerance.match(text);
+}
+
 // Returns true if `program` starts a test runner.
 bool runs_tests(const sim::process::ExecutedProgram& program) {
   static const LogPattern command(
@@ -184,7 +198,7 @@ FailedSteps StepFailures::on_child_exit(const sim::process::ChildExit& child) {
   return steps;
 }
 
-// Neither a program that a shell cannot find, nor `console.assert()` or `doctest.testmod()`, gives
+// Neither a program that a shell cannot find, nor a logged assertion or `doctest.testmod()`, gives
 // an exit status.
 void StepFailures::note_message(std::string_view message, int id, bool is_visible) {
   static const LogPattern missing(
@@ -198,6 +212,9 @@ void StepFailures::note_message(std::string_view message, int id, bool is_visibl
   const std::string& name = writer->program.name;
   if ((name.starts_with("node") && console_assert.match(std::string(message))) ||
       (name.starts_with("python") && message.contains("***Test Failed***")))
+    lose("failed assertion of " + step_name(writer->program));
+  if (is_visible && message.contains("AssertionError") && !is_shell(name) &&
+      logs_assertions(programs_, id))
     lose("failed assertion of " + step_name(writer->program));
   const auto parts = missing.groups(is_shell(name) ? std::string(message) : "");
   if (parts.empty()) return;

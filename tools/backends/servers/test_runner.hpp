@@ -69,7 +69,8 @@ class TestRunner final : public DeploymentPhase {
     std::string output;            // Written by `processes`.
     std::size_t output_size;       // The size of the command's output at the last network use.
     bool have_only_waited = true;  // Their scripts repeat each of them until it succeeds.
-    bool has_later_step = false;   // A program other than a utility has begun since.
+    std::set<int> writers = {};  // Any processes that have created a file, which tests may examine.
+    bool has_later_step = false;  // A program other than a utility has begun since.
     // The first connection to a copy of a server on the tests' own node.
     std::optional<sim::Time> copy_used_at = {};
     // The request_name() of the steps that have used that copy, and of those that have used another

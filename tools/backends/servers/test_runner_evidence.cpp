@@ -46,9 +46,12 @@ void TestRunner::note_contact(const Execution& execution, const TestOutput& outp
                                !std::ranges::includes(probes->remote_steps, probes->copy_steps) &&
                                !contacts_.is_active(test.node->id(), *probes->copy_used_at);
   const std::vector<RunnerEvent>& events = execution.progress.test_events();
-  contact.has_tested |=
-      !has_faults_begun() && !(probes && probes->have_only_waited && !events.empty()) &&
-      !execution.skip_probes.has_dependent_skip() && !execution.skip_probes.have_only_probed();
+  const bool has_only_waited =
+      probes && probes->have_only_waited && !events.empty() &&
+      std::ranges::find_first_of(probes->writers, probes->processes) == probes->writers.end();
+  contact.has_tested |= !has_faults_begun() && !has_only_waited &&
+                        !execution.skip_probes.has_dependent_skip() &&
+                        !execution.skip_probes.have_only_probed();
   if (execution.skip_probes.have_only_probed() && test.node == &runner() && !has_no_server &&
       !contacts_.shares_volume(test.node->id())) {
     contact.command = test.name;

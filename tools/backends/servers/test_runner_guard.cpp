@@ -270,11 +270,12 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
     note_lost_check(*check);
   }
   for (const ReportedTest& failed : execution.progress.ignored_failures()) {
-    const auto is_repetition = [&](const RunnerEvent& each) {
-      return each.kind == RunnerEvent::Kind::passed && each.concerns(failed.name, failed.suite);
-    };
+    // A retry has no event that would revoke the error of a fixture.
+    const auto last = std::ranges::find_last_if(
+        execution.progress.test_events(),
+        [&](const RunnerEvent& each) { return each.concerns(failed.name, failed.suite); });
     if (!is_excused && output.failed.empty() && !is_listed(*execution.test, failed) &&
-        std::ranges::none_of(execution.progress.test_events(), is_repetition))
+        !last.empty() && last.front().kind == RunnerEvent::Kind::failed)
       note_lost_check(failed.name);
   }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {

@@ -203,6 +203,9 @@ void TestRunner::follow_network(Execution& execution, sim::process::Command& com
         .insert(request_name({step.name, step.arguments}));
     if (is_copy && !probes->copy_used_at) probes->copy_used_at = world_.now();
   };
+  prepend(command.on_file_created, [&probes](const std::string& path, int process) {
+    if (probes && !path.starts_with("/dev/")) probes->writers.insert(process);
+  });
   prepend(command.on_program_start, [&probes](const auto& program, int, int) {
     if (probes)
       probes->has_later_step |= !is_shell_utility(program.name) || runs_scripts(program.name);

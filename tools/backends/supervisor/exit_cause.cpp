@@ -369,6 +369,11 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   if (!frame) {
     frame = native_frame(stack, status, has_words);
     if (frame && !frame->function.empty()) caller = caller_of(*frame, native_frames(stack));
+    // An optimizer merges the calls of abort() in a function, so a printed line is more exact.
+    const std::string printed = site_in_message(last_line(output), has_message);
+    if (frame && printed.contains(':') &&
+        frame->location.starts_with(printed.substr(0, printed.find(':') + 1)))
+      frame->location = printed;
   }
   std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;

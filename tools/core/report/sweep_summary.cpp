@@ -56,7 +56,8 @@ SweepSummary::SweepSummary(const Scenario& scenario, std::uint64_t first, std::u
       is_search_(scenario.expect.violation && is_sweep_),
       last_run_(first) {}
 
-void SweepSummary::replan(SeedRange seeds) {
+void SweepSummary::replan(SeedRange seeds, const std::vector<std::string>& missing_shards) {
+  lacks_shard_ = !missing_shards.empty();
   first_ = last_run_ = seeds.first;
   last_ = seeds.last;
   is_sweep_ |= last_ > first_;

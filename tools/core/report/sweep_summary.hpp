@@ -50,8 +50,9 @@ class SweepSummary {
 
   /// Removes the next seed from the plan, because it branches from a trunk that has failed.
   void omit() { ++omitted_; }
-  /// Replaces the planned range. REQUIRES: no record has been added.
-  void replan(SeedRange seeds);
+  /// Replaces the planned range by that of a merge, which gets no tick if a shard is missing.
+  /// REQUIRES: no record has been added.
+  void replan(SeedRange seeds, const std::vector<std::string>& missing_shards);
   /// Shrinks the planned range to the seeds already run, for use when time runs out. Has no effect
   /// on a search, which remains unfinished.
   void stop();
@@ -86,8 +87,6 @@ class SweepSummary {
   bool has_broken() const { return with(RunVerdict::broken) != 0; }
   bool has_inconclusive() const;
   ExitCode exit_code() const;
-  /// Keeps the tick from the headline. The session reports the reason.
-  void note_missing_shard() { lacks_shard_ = true; }
 
   /// Returns a hash over (seed, digest) of all runs in order. Sweeps with equal hashes produced
   /// identical traces.

@@ -59,8 +59,6 @@ class SweepRunner {
       session_.flags().shard ? session_.add_run(validated_, placeholder) : summary_.omit();
     });
     const std::vector<std::uint64_t> merged = session_.merged_seeds(validated_.scenario);
-    if (!merged.empty() && !session_.shard_results().sources().at(origin_).missing_shards().empty())
-      summary_.note_missing_shard();
     const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
     if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
     Watchdog::limit_time({});
@@ -116,7 +114,7 @@ class SweepRunner {
     Watchdog::limit_time({});
     seeds_.range = {seeds.front(), seeds.back()};
     seeds_.until = std::chrono::steady_clock::now();
-    summary_.replan(seeds_.range);
+    summary_.replan(seeds_.range, session_.shard_results().sources().at(origin_).missing_shards());
     for (const std::uint64_t seed : seeds) {
       if (!sweep_.take(sweep_.known(seed).value())) return SweepEnd::enough;
     }

@@ -583,33 +583,40 @@ def patch_text_runner(module):
 
 
 def patch_futures(module):
-    """Reports at the exit whether a failed assertion has remained in a future."""
+    """Reports at the exit if an assertion has failed in a future that nothing has attended to.
+
+    A caller may stop at its first result, so the futures of one source line count together.
+    """
     import atexit
+    from functools import wraps  # The module has imported it.
 
-    unread = set()
-    store = module.Future.set_exception
+    failed, attended = set(), set()
 
-    def set_exception(self, error):
-        if isinstance(error, AssertionError):
-            unread.add(self)
-        return store(self, error)
+    def patch(name, note):
+        method = getattr(module.Future, name)
 
-    def patch_reader(name):
-        read = getattr(module.Future, name)
+        @wraps(method)
+        def patched(self, *values, **options):
+            note(self, *(values + tuple(options.values())))
+            return method(self, *values, **options)
 
-        def reader(self, timeout=None):
-            try:
-                return read(self, timeout)
-            finally:
-                if self in unread:  # A caller that stops at this failure need not read the others.
-                    unread.clear()
+        setattr(module.Future, name, patched)
 
-        setattr(module.Future, name, reader)
+    def note_creation(future, *_):
+        frame = sys._getframe(2)
+        while frame.f_back is not None and "/lib/python" in frame.f_code.co_filename:
+            frame = frame.f_back
+        future._ordeal_site = (frame.f_code.co_filename, frame.f_lineno)
 
-    module.Future.set_exception = set_exception
-    patch_reader("result")
-    patch_reader("exception")
-    atexit.register(lambda: unread and send("lost_assertion"))
+    def note_exception(future, error=None, *_):
+        if isinstance(error, AssertionError) and (error.__traceback__ or error.__cause__):
+            failed.add(getattr(future, "_ordeal_site", None))
+
+    patch("__init__", note_creation)
+    patch("set_exception", note_exception)
+    for name in ("result", "exception", "cancel", "add_done_callback"):
+        patch(name, lambda future, *_: attended.add(getattr(future, "_ordeal_site", None)))
+    atexit.register(lambda: failed - attended and send("lost_assertion"))
 
 
 class PatchingLoader(object):
