@@ -107,7 +107,7 @@ std::optional<std::string> unrepeated_failure(std::string_view output) {
           "[ (](expected\\)?$|as expected|optional|waiting|retrying|will retry|trying "
           "again)|fail[a-z ]*[:=] "
           "*0$"),
-      result("^FAIL(ED)? | FAIL(ED)?| ([Ee]xpected|got|want)( .*|$)"),
+      result("^FAIL(ED)? | FAIL(ED)?| ([Ee]xpected|[Gg]ot|[Ww]ant)( .*|$)"),
       unnamed("^([Ee]xpected|[Gg]ot|[Ww]ant)"),
       recovery(
           "✅|✔|✓|(^ *|[.:[] *| is( now)? )(ok|pass(ed)?|up|ready|healthy)($|[]!.:\r]| +\\()|^ "

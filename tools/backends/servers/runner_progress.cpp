@@ -217,9 +217,7 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   if (child.status.is_success() ? is_masked && !is_node_test_file(child.program)
                                 : is_masked || (is_step && !has_died))
     failed_step_ = runner.state;
-  if (child.status.is_success() && !is_masked && runs_steps(child.parent_name) &&
-      runner.has_redirected_output && runner.has_summary)
-    ignored_failures_.append_range(runner.state.failed);
+  if (child.status.is_success() && runs_steps(child.parent_name)) note_ignored_failures(runner);
   std::ranges::copy(failed_step_.failed, std::back_inserter(final_failures_));
   const bool has_passed = is_masked || (runner.state.has_begun && !runner.state.has_failed());
   if ((has_passed || runner.has_summary || runner.writes_tap()) && child.status.is_success() &&
@@ -240,12 +238,20 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   }
 }
 
+// A script that keeps the results in memory may expect the failures.
+void RunnerProgress::note_ignored_failures(const Process& runner) {
+  if (!runner.state.is_masked &&
+      (runner.has_created_file || (runner.has_redirected_output && runner.has_summary)))
+    ignored_failures_.append_range(runner.state.failed);
+}
+
 void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
   for (auto& [id, process] : running_) {
     if (process.parent == 0 && status.signal == 0) process.buffered = {};
     if (process.parent != 0 || !process.is_observed) continue;  // A fork has no known parent.
     count_run(process);
     has_first_ended_early_ = has_ended_early(process, status);
+    if (status.is_success()) note_ignored_failures(process);
     const bool has_failed = !status.is_success() && !has_first_ended_early_;
     if (!process.state.is_masked && !(has_failed && process.state.has_failed())) continue;
     final_failures_.clear();

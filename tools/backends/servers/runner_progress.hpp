@@ -75,7 +75,7 @@ class RunnerProgress {
   /// Returns the failed tests of such steps, if no program has started since. An earlier step may
   /// be one that is meant to fail.
   const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
-  /// Returns the failed tests of the steps that have written a summary to a log, and exited with 0.
+  /// Returns the failed tests of the runners that have written a log or a file, and exited with 0.
   const std::vector<ReportedTest>& ignored_failures() const { return ignored_failures_; }
   /// Returns true if the command of a runner with a plugin has printed its summary, although no
   /// plugin has written anything.
@@ -142,6 +142,7 @@ class RunnerProgress {
 
   void identify(int process, const RunnerSpec& spec);
   bool is_dry_run(const Process& runner) const;
+  void note_ignored_failures(const Process& runner);
   void count_run(const Process& runner, bool is_at_summary = false);
   void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);

@@ -270,10 +270,12 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
     note_lost_check(*check);
   }
   for (const ReportedTest& failed : execution.progress.ignored_failures()) {
-    // A retry has no event that would revoke the error of a fixture.
-    const auto last = std::ranges::find_last_if(
-        execution.progress.test_events(),
-        [&](const RunnerEvent& each) { return each.concerns(failed.name, failed.suite); });
+    // A retry has no event that would revoke the error of a fixture, but then runs its tests.
+    const auto is_about_it = [&](const RunnerEvent& each) {
+      return each.concerns(failed.name, failed.suite) ||
+             (failed.name.starts_with("setUp") && each.test.suite.starts_with(failed.suite));
+    };
+    const auto last = std::ranges::find_last_if(execution.progress.test_events(), is_about_it);
     if (!is_excused && output.failed.empty() && !is_listed(*execution.test, failed) &&
         !last.empty() && last.front().kind == RunnerEvent::Kind::failed)
       note_lost_check(failed.name);

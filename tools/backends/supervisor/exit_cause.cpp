@@ -371,7 +371,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     if (frame && !frame->function.empty()) caller = caller_of(*frame, native_frames(stack));
     // An optimizer merges the calls of abort() in a function, so a printed line is more exact.
     const std::string printed = site_in_message(last_line(output), has_message);
-    if (frame && printed.contains(':') &&
+    if (frame && (status.signal == 0 || has_called_abort(stack)) && printed.contains(':') &&
         frame->location.starts_with(printed.substr(0, printed.find(':') + 1)))
       frame->location = printed;
   }

@@ -612,10 +612,14 @@ def patch_futures(module):
         if isinstance(error, AssertionError) and (error.__traceback__ or error.__cause__):
             failed.add(getattr(future, "_ordeal_site", None))
 
+    def attend(future, *_):
+        attended.add(getattr(future, "_ordeal_site", None))
+
     patch("__init__", note_creation)
     patch("set_exception", note_exception)
-    for name in ("result", "exception", "cancel", "add_done_callback"):
-        patch(name, lambda future, *_: attended.add(getattr(future, "_ordeal_site", None)))
+    patch("result", attend)
+    patch("exception", attend)
+    patch("cancel", lambda future: future.running() and attend(future))  # Its caller has timed out.
     atexit.register(lambda: failed - attended and send("lost_assertion"))
 
 
