@@ -84,7 +84,7 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
 }
 
 void RunnerProgress::on_file_created(const std::string& path, int process) {
-  running_[process].has_created_file |= !path.starts_with("/dev/null");
+  if (!path.starts_with("/dev/null")) running_[process].created_files.insert(path);
   if (is_report_name(path)) running_[process].reports.insert(path);
 }
 
@@ -240,9 +240,15 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
 
 // A script that keeps the results in memory may expect the failures.
 void RunnerProgress::note_ignored_failures(const Process& runner) {
-  if (!runner.state.is_masked &&
-      (runner.has_created_file || (runner.has_redirected_output && runner.has_summary)))
-    ignored_failures_.append_range(runner.state.failed);
+  if (runner.state.is_masked) return;
+  for (const ReportedTest& test : runner.state.failed) {
+    const auto names_test = [&](const std::string& path) {
+      return !path.contains("cache") && read_file_(path).value_or("").contains(test.name);
+    };
+    if ((runner.has_redirected_output && runner.has_summary) ||
+        std::ranges::any_of(runner.created_files, names_test))
+      ignored_failures_.push_back(test);
+  }
 }
 
 void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
@@ -297,7 +303,7 @@ bool RunnerProgress::holds(Question question, const Process& runner) const {
   RunnerFacts facts{.program = runner.program,
                     .has_written_dot = runner.has_written_dot,
                     .has_written_empty_line = runner.has_written_empty_line,
-                    .has_created_file = runner.has_created_file,
+                    .has_created_file = !runner.created_files.empty(),
                     .has_children = runner.has_children,
                     .has_concurrent_children = runner.has_concurrent_children,
                     .is_observed = runner.is_observed,

@@ -75,7 +75,7 @@ class RunnerProgress {
   /// Returns the failed tests of such steps, if no program has started since. An earlier step may
   /// be one that is meant to fail.
   const std::vector<ReportedTest>& final_failures() const { return final_failures_; }
-  /// Returns the failed tests of the runners that have written a log or a file, and exited with 0.
+  /// Returns the failed tests of the runners that have written them to a file, and exited with 0.
   const std::vector<ReportedTest>& ignored_failures() const { return ignored_failures_; }
   /// Returns true if the command of a runner with a plugin has printed its summary, although no
   /// plugin has written anything.
@@ -112,7 +112,7 @@ class RunnerProgress {
     int parent = 0;
     std::set<std::string_view> libraries;  // See RunnerFacts, also for the next four.
     bool is_observed = false;
-    bool has_created_file = false;
+    std::set<std::string> created_files = {};
     bool has_children = false;
     bool has_concurrent_children = false;
     std::set<std::string> reports;

@@ -82,6 +82,23 @@ std::optional<std::string> doubt_about_passed_test(const std::string& name, cons
          "the assertion that failed still runs, set guards.skipped to that number";
 }
 
+// Returns true if a retry has revoked the failure of `test`. The fixtures and the imports of
+// unittest report no success, so any later test in their scope counts.
+bool has_passed_later(const ReportedTest& test, const std::vector<RunnerEvent>& events) {
+  static const LogPattern fixture("^(setUp|tearDown)(Class|Module)$");
+  const std::string scope = fixture.match(test.name)             ? test.suite
+                            : test.suite.contains("_FailedTest") ? test.name
+                                                                 : "";
+  const auto later = std::ranges::find_last_if(events, [&](const RunnerEvent& each) {
+    return each.test.result == ReportedTest::Result::failed && has_test({each.test}, test);
+  });
+  return std::ranges::any_of(later, [&](const RunnerEvent& each) {
+    return each.kind == RunnerEvent::Kind::passed &&
+           (each.concerns(without_teardown(test.name), test.suite) ||
+            (!scope.empty() && (each.test.suite + '.').starts_with(scope + '.')));
+  });
+}
+
 std::string doubt_about_unlisted_test(const std::string& name) {
   return "the results do not show that the test \"" + name +
          "\" has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
@@ -270,14 +287,8 @@ void TestRunner::note_ignored_step(const Execution& execution, const TestOutput&
     note_lost_check(*check);
   }
   for (const ReportedTest& failed : execution.progress.ignored_failures()) {
-    // A retry has no event that would revoke the error of a fixture, but then runs its tests.
-    const auto is_about_it = [&](const RunnerEvent& each) {
-      return each.concerns(failed.name, failed.suite) ||
-             (failed.name.starts_with("setUp") && each.test.suite.starts_with(failed.suite));
-    };
-    const auto last = std::ranges::find_last_if(execution.progress.test_events(), is_about_it);
     if (!is_excused && output.failed.empty() && !is_listed(*execution.test, failed) &&
-        !last.empty() && last.front().kind == RunnerEvent::Kind::failed)
+        !has_passed_later(failed, execution.progress.test_events()))
       note_lost_check(failed.name);
   }
   for (const auto& [cause, step] : execution.failed_steps.lost()) {

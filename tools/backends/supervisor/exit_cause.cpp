@@ -1,6 +1,7 @@
 #include "tools/backends/supervisor/exit_cause.hpp"
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <filesystem>
 #include <map>
@@ -371,7 +372,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     if (frame && !frame->function.empty()) caller = caller_of(*frame, native_frames(stack));
     // An optimizer merges the calls of abort() in a function, so a printed line is more exact.
     const std::string printed = site_in_message(last_line(output), has_message);
-    if (frame && (status.signal == 0 || has_called_abort(stack)) && printed.contains(':') &&
+    if (frame && std::ranges::contains(std::array{0, SIGABRT, SIGILL, SIGTRAP}, status.signal) &&
+        printed.contains(':') &&
         frame->location.starts_with(printed.substr(0, printed.find(':') + 1)))
       frame->location = printed;
   }
